@@ -27,7 +27,7 @@ type Finding struct {
 	Verdict  Verdict  `json:"verdict"`
 	Summary  string   `json:"summary"`            // one line
 	When     int64    `json:"when,omitempty"`     // CLOCK_MONOTONIC nanoseconds of the earliest failure; 0: it has no single moment
-	Later    []int64  `json:"later,omitempty"`    // only for "node-exit": times of the node's later exits
+	Later    []int64  `json:"later,omitempty"`    // times of the node's later exits, or of later doubled writes
 	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
 	Evidence []string `json:"evidence,omitempty"` // one line each
 	Notes    []string `json:"notes,omitempty"`    // what the reader of a pass should know, although it breaks no promise

@@ -30,7 +30,7 @@ type testCommands struct {
 // findings returns a finding for each try that did not end well. If all have ended well at last, it also returns one that says whether
 // they have checked enough.
 func (t *testCommands) findings(properties []runfolder.Property) []check.Finding {
-	all := t.failedCommands()
+	all := append(t.failedCommands(), t.suite.undecidedAttempts()...)
 	if slices.ContainsFunc(t.commands.Executions, t.commands.isFinalFailure) || len(t.commands.Chosen) == 0 {
 		return all
 	}
@@ -94,6 +94,10 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 	if outcome == runfolder.Tolerated {
 		outcome = cmp.Or(x.Ended, runfolder.Failed)
 	}
+	failed, isOfAttempt := t.suite.failedAttempt(x)
+	if isOfAttempt {
+		outcome = runfolder.Failed
+	}
 	switch outcome {
 	case runfolder.Failed:
 		f.Verdict = check.Fail
@@ -110,6 +114,10 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()
 			f.Summary = fmt.Sprintf("%s (%s, %s)", f.Said, x, wrong.whyWrong())
+		}
+		if isOfAttempt {
+			f.Summary = TextOf(failed)
+			f.Said = saidIn(failed)
 		}
 		if x.Seen.LacksReport() {
 			f.Evidence = append(f.Evidence, suite.NoReport)

@@ -26,6 +26,9 @@ func (t *testCommands) gistsOf(x runfolder.Execution) (gists []string) {
 
 // wrongFailuresIn returns all tests of one pass that have seen a wrong result.
 func (u *userSuite) wrongFailuresIn(x runfolder.Execution) (all []suite.Failure) {
+	if a, fails := u.failedAttempt(x); fails {
+		return a.Failures
+	}
 	for _, s := range u.seen {
 		if u.record != nil && s.execution == x.Number && s.isWrong() {
 			all = append(all, s.Failure)

@@ -19,7 +19,7 @@ func (sv *service) misses() (names []string) {
 			return
 		}
 		hits := slices.DeleteFunc(slices.Clone(sv.course.Faults), func(f check.Fault) bool { return f.Name != st.Name || !f.HadEffect() })
-		requests := requestsOf(st)
+		requests := fault.RequestsOf(st.Action)
 		if len(requests) == 0 && len(hits) == 0 {
 			names = append(names, st.Name)
 		}
@@ -30,15 +30,4 @@ func (sv *service) misses() (names []string) {
 		}
 	})
 	return names
-}
-
-// requestsOf returns the faults at requests that a step has.
-func requestsOf(st *plan.Step) []fault.Request {
-	switch action := st.Action.(type) {
-	case *fault.Requests:
-		return action.Each
-	case *fault.Request:
-		return []fault.Request{*action}
-	}
-	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -20,11 +21,13 @@ type userSuite struct {
 	course   *runfolder.Course
 	commands *commandLog
 	record   *suite.Record // nil: no experiments were made
-	seen     []Sighting
+	attempts []attempt.Judged
+	seen     []Sighting // outside of those
 }
 
 // review must be called before the run is judged.
 func (u *userSuite) review() {
+	u.attempts = Attempts(u.commands.Commands)
 	u.seen = u.sightings()
 	u.commands.asPassed = u.passesButForLeftovers()
 }
@@ -43,6 +46,9 @@ func (u *userSuite) study() suite.Study {
 		if isFirstPass || (len(calm) > 0 && u.isCalm(x) && x.Outcome != runfolder.Killed) {
 			calm = append(calm, x.Seen)
 		}
+	}
+	for _, a := range u.attempts {
+		calm = append(calm, a.CalmTries()...)
 	}
 	if u.record == nil {
 		return suite.Study{}.With(calm)

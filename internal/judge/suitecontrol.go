@@ -9,22 +9,13 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// CleanAction returns the action of a control: the caller gets no reply either, but the callee does no work. It returns false for an
-// action that leaves no work half done.
-func CleanAction(a request.Action) (request.Action, bool) {
-	if a == request.CloseReply {
-		return request.Close, true
-	}
-	return request.Lose, a.AtReply() || a.Is(request.Late, request.Hold)
-}
-
 // halfDoneIn returns the requests at which faults have left work half done during a try.
 func (u *userSuite) halfDoneIn(x runfolder.Execution) (hits []request.Aim) {
 	for _, f := range u.course.Faults {
 		if f.Request == nil || !actsBetween(f, x.From, x.To) {
 			continue
 		}
-		if _, isHalfDone := CleanAction(f.Request.Then); isHalfDone && !slices.Contains(hits, f.Request.Aim) {
+		if _, isHalfDone := f.Request.Then.Clean(); isHalfDone && !slices.Contains(hits, f.Request.Aim) {
 			hits = append(hits, f.Request.Aim)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 func (j *judgment) warnings(findings []check.Finding) (all []runfolder.Warning) {
 	findings = slices.DeleteFunc(slices.Clone(findings), j.disks.isIntendedExit)
 	for _, w := range slices.Concat(
-		j.steady.warnings(), allowedFailures(findings), j.suite.warnings(), j.tries.latePasses(), notedPasses(findings), j.untestedNodes(),
+		j.steady.warnings(), allowedFailures(findings), j.suite.warningsOfAttempts(), j.suite.warnings(), j.tries.latePasses(), notedPasses(findings), j.untestedNodes(),
 		j.instruments.stuckSkips(),
 	) {
 		if !slices.ContainsFunc(all, func(known runfolder.Warning) bool { return known.Text == w.Text }) {

@@ -8,6 +8,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
@@ -49,7 +50,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 	afterPass := true
 	for _, x := range u.commands.suiteTries() {
 		for _, f := range x.Seen.Failures {
-			if !x.Kind.Drives() || u.isCalm(x) {
+			if !x.Kind.Drives() || u.isCalm(x) || IsOfAttempt(u.attempts, plan.FindCommand, x.To) {
 				break
 			}
 			s := Sighting{
@@ -62,7 +63,8 @@ func (u *userSuite) sightings() (all []Sighting) {
 				s.meaning = suite.Waited
 			}
 			isClean := s.meaning == suite.Stopped && s.control == suite.AlsoClean
-			if s.meaning != suite.Expected && !isClean {
+			isRecovering := len(u.attempts) > 0 && s.meaning != suite.Wrong && len(s.Hits) == 0 // each fault has had its own run
+			if s.meaning != suite.Expected && !isClean && (!isRecovering || u.isInAttempt(x)) {
 				s.Next = u.firstStepAfter(x.To)
 				s.Over = u.stepsBefore(x)
 				s.rejection = study.Rejection(x.Seen, f)
@@ -152,6 +154,9 @@ func (u *userSuite) suiteAsLoad(f check.Finding) []trouble {
 	if _, isWrong := u.wrongResultIn(x); !found || !x.Suite || !x.Kind.Drives() || x.Outcome != runfolder.Tolerated || isWrong {
 		return nil
 	}
+	if _, fails := u.failedAttempt(x); fails {
+		return nil
+	}
 	return because("that is allowed while faults act")
 }
 
@@ -217,7 +222,8 @@ type Questions struct {
 	Wrong        []Sighting  // the first wrong result of each form
 	Uncontrolled []Sighting  // the first sighting of each key that lacks its control
 	Trips        []suite.Try // see possibleTrips
-	Oddities     []Oddity
+	// HasClearResult means that old data cannot explain one of the wrong results.
+	HasClearResult bool
 }
 
 // QuestionsOf returns those of a run.
@@ -236,7 +242,7 @@ func QuestionsOf(folder *runfolder.Folder) (q Questions, err error) {
 		}
 	}
 	q.Trips = j.suite.possibleTrips()
-	q.Oddities = j.suite.oddities()
+	q.HasClearResult = slices.ContainsFunc(j.suite.seen, func(s Sighting) bool { return s.isWrong() && s.afterPass })
 	return q, nil
 }
 

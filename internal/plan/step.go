@@ -25,6 +25,8 @@ type Step struct {
 	If     yamlfile.Words     `yaml:"if"`     // the step is left out unless the system has these abilities
 	// Process limits the action to one process of its nodes.
 	Process string `yaml:"process"`
+	// Attempt lets the fault meet one run of the suite, and no other load.
+	Attempt bool `yaml:"attempt"`
 
 	Action stage.Action // nil if the step repeats others
 	Repeat *Repeat      `yaml:"repeat"`
@@ -147,6 +149,7 @@ func (t *timeline) validate(v stage.Value, steps []Step) {
 		latest = max(latest, st.At)
 		validateAbilities(at.At("if"), st.If)
 		st.validateProcess(at.At("process"))
+		st.validateAttempt(at.At("attempt"))
 		st.validateEffect(at.At("effect"))
 		if st.As != "" {
 			st.validateAs(at.At("as"))

@@ -7,6 +7,7 @@ import (
 	"path"
 	"time"
 
+	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/evidence/suite"
 )
 
@@ -116,18 +117,20 @@ type Quiet struct {
 
 // CommandsEntry is one line of CommandsFile. It has exactly one of its fields.
 type CommandsEntry struct {
-	Chosen    []Command   `json:"chosen,omitempty"`    // the commands of this run
-	Execution *Execution  `json:"execution,omitempty"` // replaces an earlier entry with the same number
-	Quiet     *Quiet      `json:"quiet,omitempty"`
-	Load      *LoadPeriod `json:"load,omitempty"`
-	Unserved  *LoadPeriod `json:"unserved,omitempty"`
-	Astray    int         `json:"astray,omitempty"`
+	Chosen    []Command       `json:"chosen,omitempty"`    // the commands of this run
+	Execution *Execution      `json:"execution,omitempty"` // replaces an earlier entry with the same number
+	Quiet     *Quiet          `json:"quiet,omitempty"`
+	Load      *LoadPeriod     `json:"load,omitempty"`
+	Unserved  *LoadPeriod     `json:"unserved,omitempty"`
+	Astray    int             `json:"astray,omitempty"`
+	Attempt   *attempt.Record `json:"attempt,omitempty"`
 }
 
 // Commands is what the test commands of a run have done.
 type Commands struct {
 	Chosen     []Command
 	Executions []Execution // by number
+	Attempts   []attempt.Record
 	Quiet      []Quiet
 	Load       []LoadPeriod // in order; only those with requests
 	Unserved   *LoadPeriod  // the time for recovery, if the drivers were refused throughout
@@ -148,6 +151,9 @@ func (f *Folder) Commands() (Commands, error) {
 			c.Unserved = e.Unserved
 		case e.Astray > 0:
 			c.Astray = e.Astray
+		case e.Attempt != nil && c.addAttempt(*e.Attempt):
+		case e.Attempt != nil:
+			gap = errors.New(f.Path(CommandsFile) + " is damaged: it lacks a run of the suite")
 		case x == nil:
 			c.Chosen = append(c.Chosen, e.Chosen...)
 		case x.Number == len(c.Executions):
@@ -162,6 +168,18 @@ func (f *Folder) Commands() (Commands, error) {
 		return c, nil
 	}
 	return c, errors.Join(err, gap)
+}
+
+// addAttempt gives its runs what their executions have seen. It reports whether it has found them all.
+func (c *Commands) addAttempt(r attempt.Record) bool {
+	for i, run := range r.Runs {
+		if run.Execution < 0 || run.Execution >= len(c.Executions) {
+			return false
+		}
+		r.Runs[i].Try = c.Executions[run.Execution].Seen
+	}
+	c.Attempts = append(c.Attempts, r)
+	return true
 }
 
 // IsLast reports whether commands of this kind run only after all faults.

@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/recording"
 )
@@ -50,18 +51,37 @@ func (r *run) timeline(ctx context.Context) error {
 		if err != nil || r.o.more == nil {
 			return err
 		}
-		if len(r.stage.Ledger.Faults()) > 0 && r.closeRound(ctx) != nil {
-			return nil
-		}
-		if r.commands != nil && r.commands.Wavers() { // written rounds go on, because they are lost if the suite is only flaky
-			return nil
-		}
 		done = len(steps)
-		steps, err = r.askForMore()
+		if r.o.Stepwise {
+			steps, err = r.askForMore()
+		}
+		if len(steps) == done {
+			steps, err = r.askAfterChecks(ctx)
+		}
 		if err != nil || len(steps) <= done {
 			return err
 		}
 	}
+}
+
+// askAfterChecks closes the round, and is askForMore if all is well.
+func (r *run) askAfterChecks(ctx context.Context) ([]plan.Step, error) {
+	if len(r.stage.Ledger.Faults()) > 0 && r.closeRound(ctx) != nil {
+		return nil, nil
+	}
+	if r.commands != nil && r.commands.Wavers() { // written rounds go on, because they are lost if the suite is only flaky
+		return nil, nil
+	}
+	if r.o.Stepwise {
+		r.requests.Summarize()
+		r.recordWrites(ctx, true)
+		stage.RecordOutlasting(&r.stage)
+		r.record.Update(r.stage.Cluster, func(*runfolder.State) {})
+		if err := r.steady.Write(); err != nil {
+			return nil, err
+		}
+	}
+	return r.askForMore()
 }
 
 // askForMore returns the whole timeline, which may have grown.
@@ -85,7 +105,7 @@ func (r *run) askForMore() ([]plan.Step, error) {
 }
 
 // checkpoint ends a round, and begins the next.
-func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
+func (r *run) checkpoint(ctx context.Context, st *plan.Step, next []plan.Step) error {
 	if r.plan.Failover != 0 && r.hasSingleton() { // a general scenario must suit every system
 		return nil
 	}
@@ -104,6 +124,9 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step) error {
 	r.requests.Enter("")
 	r.steady.BeginRound()
 	if r.commands != nil && r.stage.Load == nil {
+		if len(next) > 0 && next[0].Attempt {
+			r.commands.Pause()
+		}
 		r.commands.BeginAgain(ctx)
 	}
 	return ctx.Err()

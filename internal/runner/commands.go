@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/writelog"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -71,7 +72,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	}
 	r.commands, err = app.NewCommands(r.setting(), app.CommandsOptions{
 		Chosen: chosen, Seed: r.o.Seed + r.o.Salt, Clients: cmp.Or(r.plan.Load.Clients, defaultClients), OnDriven: r.watch.count,
-		Requests: &r.requests, Steady: r.steady, Settling: r.settling, Timeouts: r.timeouts,
+		Requests: &r.requests, Steady: r.steady, Settling: r.settling, Timeouts: r.timeouts, SuiteWatcher: r.watchSuite(),
 	})
 	if err != nil {
 		return err
@@ -111,11 +112,9 @@ func (r *run) finishCommands(ctx context.Context) {
 
 // recordWrites stores what has become of the writes of the test commands, if their requests were seen.
 func (r *run) recordWrites(ctx context.Context, recovered bool) {
-	tracker := r.requests.Writes()
-	if tracker == nil {
-		return
-	}
-	var loadBegan int64
-	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { loadBegan = s.Start })
-	app.RecordWrites(ctx, &r.stage, tracker, loadBegan, recovered)
+	r.requests.WithWrites(func(tracker *writelog.Tracker) {
+		var loadBegan int64
+		r.record.Update(r.stage.Cluster, func(s *runfolder.State) { loadBegan = s.Start })
+		app.RecordWrites(ctx, &r.stage, tracker, loadBegan, recovered)
+	})
 }

@@ -19,8 +19,8 @@ const (
 	rarestAsk = 4 * time.Second
 )
 
-// askWhileWaiting calls decided as soon as Options.Decided says so, until stop is called.
-func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func()) {
+// askWhileWaiting ends the run as soon as Options.Decided says so, until stop is called.
+func (r *run) askWhileWaiting(ctx context.Context) (stop func()) {
 	if r.o.Decided == nil || r.o.Hold != nil {
 		return func() {}
 	}
@@ -38,9 +38,7 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 			began := time.Now()
 			r.record.FetchWitness(ctx, &r.stage)
 			r.record.Update(r.stage.Cluster, func(*runfolder.State) {})
-			if r.o.Decided(ctx, r.record.Folder) {
-				r.stage.Log.Info("the verdict is certain, so the run ends early")
-				decided()
+			if r.endIfDecided(ctx) {
 				return
 			}
 			pause = max(longWait, askShare*time.Since(began), min(rarestAsk, time.Since(start)/5))
@@ -50,6 +48,18 @@ func (r *run) askWhileWaiting(ctx context.Context, decided func()) (stop func())
 		cancel()
 		done.Wait()
 	}
+}
+
+// endIfDecided reports whether Options.Decided has ended the run.
+func (r *run) endIfDecided(ctx context.Context) bool {
+	r.asking.Lock()
+	defer r.asking.Unlock()
+	if ctx.Err() != nil || !r.o.Decided(ctx, r.record.Folder) {
+		return false
+	}
+	r.stage.Log.Info("the verdict is certain, so the run ends early")
+	r.decided()
+	return true
 }
 
 // hearChecks keeps a run whose system has not come back from ending early for a while. The user's own checks say better what is wrong.

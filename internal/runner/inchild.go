@@ -32,6 +32,7 @@ type runRequest struct {
 	Salt           uint64
 	StudyPatience  time.Duration
 	NoLastChecks   bool
+	Stepwise       bool
 	StudyScope     suite.Scope
 	Ask            bool // Options.Decided is set
 	Rounds         bool // Options.NextRound is set
@@ -71,7 +72,7 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 	stop, _ := process.Request(ctx, runRequest{ // if the child has ended, its reports show that
 		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
 		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
-		Learned: o.Learned, Salt: o.Salt, NoLastChecks: o.NoLastChecks,
+		Learned: o.Learned, Salt: o.Salt, NoLastChecks: o.NoLastChecks, Stepwise: o.Stepwise,
 		StudyPatience: o.StudyPatience, StudyScope: o.StudyScope,
 	})
 	defer stop()

@@ -54,6 +54,9 @@ type Options struct {
 	// NextRound is called after the timeline, and after each further round, as long as all is well. It sees the folder as it is then. It
 	// returns the whole plan with more steps, or nil. After a fault, the new steps must begin with a checkpoint. NextRound may be nil.
 	NextRound func(*runfolder.Folder) *plan.Plan
+	// Stepwise has NextRound called before the checks of a round, too, so that its steps need no checkpoint. If it returns the plan
+	// unchanged, the checks are made, and it is called again with a folder that can be judged.
+	Stepwise bool
 
 	Learned       Learned
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/app"
+	"whitewater/internal/runner/attempts"
 	"whitewater/internal/runner/recording"
 	"whitewater/internal/system"
 	"whitewater/pkg/bearer"
@@ -41,6 +43,7 @@ type run struct {
 
 	commands         *app.Commands // nil: the system has none, or they have not begun
 	requests         recording.Requests
+	attempts         attempts.Attempts
 	quiet            app.Quiet
 	timeouts         *app.Timeouts
 	settling         *app.Settling
@@ -59,6 +62,8 @@ type run struct {
 	status               statusProof
 	phaseName            string
 	phaseBegan           int64
+	decided              func()     // ends the run, because its verdict is certain
+	asking               sync.Mutex // one call of Options.Decided at a time
 	interrupted          <-chan struct{}
 }
 
@@ -102,7 +107,8 @@ func runHere(parent context.Context, p *plan.Plan, o Options, folder *runfolder.
 	ctx, end := context.WithCancelCause(parent)
 	defer end(nil)
 	stopDating, stopFollowing := recording.DateOutput(folder), recording.FollowAssertions(&r.stage)
-	err = r.carryOut(ctx, func() { end(errDecided) })
+	r.decided = func() { end(errDecided) }
+	err = r.carryOut(ctx)
 	ending := runfolder.Completed
 	if parent.Err() != nil {
 		ending, err = runfolder.Interrupted, nil
@@ -122,7 +128,7 @@ func (r *run) setting() app.Setting {
 }
 
 // carryOut runs all phases. A failure of the cluster is recorded, not returned.
-func (r *run) carryOut(ctx context.Context, decided func()) error {
+func (r *run) carryOut(ctx context.Context) error {
 	r.phase("start", 0)
 	if err := r.start(ctx); err != nil {
 		r.holdUnstarted(r.stage.Cluster)
@@ -146,7 +152,7 @@ func (r *run) carryOut(ctx context.Context, decided func()) error {
 	defer rules.Stop()
 	defer r.record.KeepCurrent(ctx, r.stage.Cluster)()
 	defer r.record.NoteStates(ctx, r.stage.Cluster)()
-	defer r.askWhileWaiting(ctx, decided)()
+	defer r.askWhileWaiting(ctx)()
 	if err := r.timeline(ctx); errors.Is(err, disk.ErrIncomplete) {
 		return err // the simulated power loss is incomplete, so the run cannot be judged
 	} else if failed, ok := errors.AsType[*stepError](err); ok {

@@ -46,7 +46,7 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 			return err
 		}
 		if plan.IsCheckpoint(*st) {
-			if err := r.checkpoint(ctx, st); err != nil {
+			if err := r.checkpoint(ctx, st, steps[i+1:]); err != nil {
 				return err
 			}
 		}
@@ -58,7 +58,7 @@ func (r *run) steps(ctx context.Context, steps []plan.Step, round string) error 
 			if err := r.repeat(ctx, st, round); err != nil {
 				return err
 			}
-		} else if err := r.stepUnlessQuiet(ctx, st, round); err != nil {
+		} else if err := r.stepOrAttempt(ctx, st, round); err != nil {
 			failed := &stepError{st, err, fmt.Sprintf("step %d (%s): %v", i+1, st.Name, err)}
 			if !r.goesOn(ctx, plan.FindTimeline, failed, st.Within) {
 				return failed

@@ -10,7 +10,6 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/judge"
-	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/step"
@@ -97,15 +96,9 @@ func cleanPlan(p *plan.Plan, sightings []judge.Sighting) (*plan.Plan, error) {
 
 // makeClean changes a fault of a step so that its callee gets nothing.
 func makeClean(r *fault.Request, st *plan.Step) {
-	action, isHalfDone := judge.CleanAction(r.Then)
-	if !isHalfDone {
-		return
+	seed := st.Seed()
+	if r.MakeClean() {
+		st.ID = seed // it picks the same nodes
+		st.Effect = nil
 	}
-	st.ID = st.Seed()                                                         // it picks the same nodes
-	if !r.Then.Is(request.LoseReply, request.CloseReply, request.LeaveDead) { // only for these it means the same
-		r.For = 0
-	}
-	r.Then = action
-	r.Finds = ""
-	st.Effect = nil
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"whitewater/internal/evidence/suite"
-	"whitewater/internal/judge"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/runner/testcmd"
@@ -55,8 +54,7 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 
 // hasClearerResult reports whether a drawn plan has a wrong result that old data cannot explain. The others are then not worth a start each.
 func (q *inquiry) hasClearerResult() bool {
-	isClear := func(o judge.Oddity) bool { return o.Grade == judge.WrongResult && o.AfterPass }
-	return q.Spec.Plan.BestEffort && q.PassesOtherwise && slices.ContainsFunc(q.Oddities, isClear)
+	return q.Spec.Plan.BestEffort && q.PassesOtherwise && q.outcome.HasClearResult
 }
 
 func (k *studied) hasAimedAt(try suite.Try) bool {

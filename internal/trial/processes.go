@@ -47,6 +47,7 @@ func (r *Processes) options(s Spec) runner.Options {
 	o.Again = s.Again
 	o.Progress = s.Progress
 	o.NextRound = s.NextRound
+	o.Stepwise = s.Stepwise
 	o.Decided = s.Decided
 	o.Watch = s.Watch
 	o.Switch = s.Switch
@@ -96,6 +97,17 @@ func readStudy(folder *runfolder.Folder) (Outcome, error) {
 	return Outcome{Study: written.Study}, nil
 }
 
+// AtCheckpoint implements [Runner].
+func (r *Processes) AtCheckpoint(ctx context.Context, folder *runfolder.Folder, record *suite.Record) (runfolder.Result, error) {
+	r.learned.add(folder.Dir)
+	if record != nil {
+		if err := folder.WriteJSON(runfolder.SuiteFile, record); err != nil {
+			return runfolder.Result{}, err
+		}
+	}
+	return judge.AtCheckpoint(ctx, folder)
+}
+
 // Rejudge implements [Runner].
 func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) (Outcome, error) {
 	folder, err := runfolder.Open(dir)
@@ -115,6 +127,6 @@ func (*Processes) Rejudge(ctx context.Context, dir string, record suite.Record) 
 	outcome.Wrong = open.Wrong
 	outcome.Uncontrolled = open.Uncontrolled
 	outcome.Trips = open.Trips
-	outcome.Oddities = open.Oddities
+	outcome.HasClearResult = open.HasClearResult
 	return outcome, err
 }

@@ -33,6 +33,7 @@ type Spec struct {
 	Decided   func(context.Context, *runfolder.Folder) bool
 	Watch     func(runner.Live) (runner.Observer, error)
 	Switch    cluster.Switch
+	Stepwise  bool
 	StepPause time.Duration
 
 	Holder     *Holder     // keeps the nodes if the run fails; may be nil
@@ -59,12 +60,12 @@ type Outcome struct {
 	Result       runfolder.Result
 	RefusedCalls []string // the system calls that the harness has refused the nodes
 
-	NeedsStudy   bool             // see [judge.NeedsStudy]
-	Need         judge.StudyNeed  // likewise
-	Wrong        []judge.Sighting // only from [Runner.Rejudge]: see [judge.Questions]
-	Uncontrolled []judge.Sighting // likewise
-	Trips        []suite.Try      // likewise
-	Oddities     []judge.Oddity   // likewise
+	NeedsStudy     bool             // see [judge.NeedsStudy]
+	Need           judge.StudyNeed  // likewise
+	Wrong          []judge.Sighting // only from [Runner.Rejudge]: see [judge.Questions]
+	Uncontrolled   []judge.Sighting // likewise
+	Trips          []suite.Try      // likewise
+	HasClearResult bool             // likewise
 
 	Study    suite.Study     // of a study
 	Tries    []int           // for each of Experiment.Seek: see [judge.TriesUntil]
@@ -75,6 +76,8 @@ type Outcome struct {
 type Runner interface {
 	// Run makes one run, without any follow-up. Its error is like that of [Execute].
 	Run(context.Context, Spec) (Outcome, error)
+	// AtCheckpoint judges a run that waits after the checks of a round: see [runner.Options.Stepwise]. The record may be nil.
+	AtCheckpoint(ctx context.Context, folder *runfolder.Folder, record *suite.Record) (runfolder.Result, error)
 	// Rejudge adds to the folder of a run what experiments have shown about the suite, and judges it again.
 	Rejudge(ctx context.Context, dir string, record suite.Record) (Outcome, error)
 }

@@ -92,7 +92,6 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 		return err
 	}
 	q.Result = outcome.Result
-	q.Oddities = outcome.Oddities
 	q.outcome = outcome
 	q.record = record
 	return nil

@@ -10,7 +10,6 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
-	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -37,7 +36,6 @@ type Case struct {
 	Result runfolder.Result
 	Doubts []Doubt // see [Trials.Settle]
 
-	Oddities []judge.Oddity // only if the suite was studied
 	// PassesOtherwise means that the run had passed until follow-ups looked at the failures of tests under faults.
 	PassesOtherwise bool
 }
@@ -87,6 +85,7 @@ func (t *Trials) runWith(ctx context.Context, s Spec, table []FollowUp) (Case, e
 			q.Spec.Plan = cmp.Or(grown, q.Spec.Plan)
 			return grown
 		}
+		q.Spec.Stepwise = false
 		q.Spec.NextRound = nil // a repeat has the rounds of the first run
 	}
 	q.outcome, q.err = t.runner.Run(ctx, s)
@@ -149,7 +148,6 @@ func (q *inquiry) repeatInPlace(ctx context.Context, s Spec, table []FollowUp, a
 		return repeat, false, errors.Join(err, os.RemoveAll(s.Dir), os.Rename(aside, s.Dir))
 	}
 	q.Result = repeat.Result
-	q.Oddities = repeat.Oddities
 	q.PassesOtherwise = repeat.PassesOtherwise
 	q.Doubts = nil
 	return repeat, true, os.RemoveAll(aside)

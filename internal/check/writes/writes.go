@@ -98,6 +98,11 @@ func (o outcome) findingFrom(first Case, cases []Case) check.Finding {
 	f := check.Finding{
 		Check: o.name, Verdict: check.Fail, Summary: first.Text, When: first.When, Seen: first.Seen, Node: first.Node, Count: len(alike),
 	}
+	for _, c := range alike[1:] {
+		if c.Seen == 0 {
+			f.Later = append(f.Later, c.When)
+		}
+	}
 	if len(alike) > 1 {
 		f.Summary += fmt.Sprintf(" (the first of at least %d)", len(alike))
 		for _, c := range alike[:min(len(alike), mostEvidence)] {

@@ -81,3 +81,12 @@ func (a Action) Victim(caller, callee string) string {
 	}
 	return caller
 }
+
+// Clean returns the action of a control: the caller gets no reply either, but the callee does no work. It returns false for an
+// action that leaves no work half done.
+func (a Action) Clean() (Action, bool) {
+	if a == CloseReply {
+		return Close, true
+	}
+	return Lose, a.AtReply() || a.Is(Late, Hold)
+}

@@ -14,6 +14,8 @@ type Moment struct {
 	IsSecond   bool   // the request has had a moment in an earlier segment, with the names of Formerly
 	Connection int
 	Sent       int64
+	Call       int64  // see [Record]
+	CallName   string // of that call
 	Reply      bool
 	Empty      bool          // the reply has the status Empty
 	Idle       time.Duration // for how long neither side has sent anything; 0: a request or a reply passes now
@@ -66,6 +68,8 @@ type Hit struct {
 	Callee     string        `json:"callee"`
 	Connection int           `json:"connection"`
 	Sent       int64         `json:"sent"`
+	Call       int64         `json:"call,omitempty"` // see [Record]
+	CallName   string        `json:"call_name,omitempty"`
 	Rule       int           `json:"rule"`              // its position in the list of its step, from 0
 	GaveUp     time.Duration `json:"gave_up,omitempty"` // after this time the caller no longer waited for something late
 	Others     int           `json:"others,omitempty"`  // further requests that have ended with the connection

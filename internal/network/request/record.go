@@ -42,6 +42,12 @@ const (
 	Checking Phase = "final"
 )
 
+// The values of [Record.Call] that name no call.
+const (
+	NoCall       = 0  // its caller was working for no client
+	SeveralCalls = -1 // it was working for several, and no identifier tells for which
+)
+
 // Record is one request. Times are CLOCK_MONOTONIC nanoseconds.
 type Record struct {
 	Kind
@@ -54,6 +60,9 @@ type Record struct {
 	Status     string  `json:"status,omitempty"` // of the reply, even a lost one: 503, 40001, LOADING
 	Bytes      int     `json:"bytes,omitempty"`  // of a turn
 	Phase      Phase   `json:"phase,omitempty"`  // in which it ended
+
+	// Call is Sent of the client's request that has caused this one or is this one, or else NoCall or SeveralCalls.
+	Call int64 `json:"call,omitempty"`
 
 	// Lone is true of a message that is not one of a pair: it needs no reply, or the callee has sent it unasked. Nobody waits for it.
 	// Replied is then the time from which the callee is known to have had it.

@@ -23,6 +23,7 @@ type Request struct {
 	To        selector.Selector `yaml:"to"`         // the nodes that they call; default: all
 	Name      string            `yaml:"name"`       // as it is recorded; * stands for any text
 	Narrow    bool              `yaml:"narrow"`     // {} stands only for a value, and not for a fixed word
+	Call      string            `yaml:"call"`       // the request of the tests that causes it; none: background work
 	New       bool              `yaml:"new"`        // no request of its name was seen before the step
 	Finds     string            `yaml:"finds"`      // something or nothing
 	Nth       int               `yaml:"nth"`        // of the matching requests; default 1
@@ -57,6 +58,23 @@ func (r *Request) Aim() request.Aim {
 		From: r.From.String(), To: r.To.String(), Name: r.Name, Then: r.Then, Times: r.Times,
 		Empty: r.Finds == trap.Nothing, Resting: time.Duration(r.Idle) >= request.LongIdle, FirstStart: r.InFirstStart(),
 	}
+}
+
+// IsInCall reports whether the fault names a request of the tests that causes its own.
+func (r Request) IsInCall() bool { return r.Call != "" && r.Call != trap.Background }
+
+// MakeClean changes the fault so that its callee gets nothing. It reports whether that has made a difference.
+func (r *Request) MakeClean() bool {
+	action, isHalfDone := r.Then.Clean()
+	if !isHalfDone {
+		return false
+	}
+	if !r.Then.Is(request.LoseReply, request.CloseReply, request.LeaveDead) { // only for these it means the same
+		r.For = 0
+	}
+	r.Then = action
+	r.Finds = ""
+	return true
 }
 
 // onRequests is embedded in the faults at requests.
@@ -103,6 +121,10 @@ func (r *Request) Validate(v stage.Value) {
 	switch {
 	case len(r.Name) > longestName:
 		v.At("name").Wrong("has more than %d bytes: write the name as request-totals.json has it, or end it with *", longestName)
+	case len(r.Call) > longestName:
+		v.At("call").Wrong("has more than %d bytes: end it with *", longestName)
+	case r.Call != "" && (r.During != "" || r.Then.WhileIdle()):
+		v.At("call").Wrong("no test causes a first start or an idle connection: remove this key")
 	case r.Name == request.Connect:
 		v.At("name").Wrong("an attempt to connect is no request: use a partition with `mode: refuse`")
 	case r.Nth < 0:
@@ -161,6 +183,7 @@ func (r *Request) needsHeal() bool {
 func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Selector) ([]string, error)) (trap.Rule, error) {
 	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Idle: time.Duration(r.Idle), Then: r.Then, For: time.Duration(r.For)}
 	rule.NeedsLock = r.NeedsLock
+	rule.Call = r.Call
 	rule.Narrow = r.Narrow
 	rule.Times = r.Times
 	if r.Then.Is(request.Late, request.LateReply) {

@@ -26,14 +26,15 @@ type course struct {
 	stage   *stage.Stage
 	step    stage.Step
 	set     *trap.Set
-	entered int            // strikes
-	open    []*stage.Entry // of those on the wire that will end by themselves
+	over    <-chan struct{} // see [stage.Stage.Armed]; nil: the time of the step counts
+	entered int             // strikes
+	open    []*stage.Entry  // of those on the wire that will end by themselves
 }
 
 func (c *course) follow(ctx context.Context) error {
 	began := time.Now()
 	for active, closed := began, false; ; {
-		if closed = closed || time.Since(active) >= c.step.Within || c.Limit > 0 && time.Since(began) >= time.Duration(c.Limit); closed {
+		if closed = closed || c.isOver(active) || c.Limit > 0 && time.Since(began) >= time.Duration(c.Limit); closed {
 			c.set.Close()
 		}
 		if c.awaitsIdle() {
@@ -57,6 +58,16 @@ func (c *course) follow(ctx context.Context) error {
 		if err := sleep.For(ctx, strikePoll); err != nil {
 			return err
 		}
+	}
+}
+
+// isOver reports whether no further request is waited for.
+func (c *course) isOver(active time.Time) bool {
+	select {
+	case <-c.over:
+		return true
+	default:
+		return c.over == nil && time.Since(active) >= c.step.Within
 	}
 }
 

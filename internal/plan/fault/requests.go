@@ -29,6 +29,17 @@ type Requests struct {
 	onRequests
 }
 
+// RequestsOf returns the faults at requests that an action has.
+func RequestsOf(action stage.Action) []Request {
+	switch action := action.(type) {
+	case *Requests:
+		return action.Each
+	case *Request:
+		return []Request{*action}
+	}
+	return nil
+}
+
 func (*Requests) Key() string { return "requests" }
 
 func (*Requests) Does() string {
@@ -76,7 +87,13 @@ func (all *Requests) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]s
 	if err != nil {
 		return nil, err
 	}
+	for i := range rules {
+		rules[i].AtOnce = s.Armed != nil
+	}
 	c := &course{Requests: all, stage: s, step: st, set: s.Cluster.LAN().Trap().Arm(rules)}
+	if s.Armed != nil {
+		c.over = s.Armed(c.set)
+	}
 	if err := c.follow(ctx); err != nil {
 		c.set.End()
 		return nil, err

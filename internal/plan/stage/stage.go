@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/cluster"
 	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/evidence/observe"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan/selector"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -49,6 +50,9 @@ type Stage struct {
 	Surveys  []runfolder.Survey // so far
 	Commands Rester             // nil: there are no test commands
 	Meter    Meter              // nil: the requests of the drivers are not seen
+
+	// Armed is called when a step begins to wait for its requests. The step then waits until the channel is closed. Armed may be nil.
+	Armed func(*trap.Set) <-chan struct{}
 
 	AroundSkip time.Duration // the time that the metric rules need for a reading before and after a skip
 }

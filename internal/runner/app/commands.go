@@ -26,10 +26,11 @@ type CommandsOptions struct {
 	Clients  int    // the most drivers at the same time, unless the system allows fewer
 	OnDriven func() // is called for each driver that succeeds, if there are no operations to count
 
-	Requests Requests
-	Steady   *Steady // nil: the nodes are no services
-	Settling *Settling
-	Timeouts *Timeouts
+	SuiteWatcher testcmd.SuiteWatcher // may be nil
+	Requests     Requests
+	Steady       *Steady // nil: the nodes are no services
+	Settling     *Settling
+	Timeouts     *Timeouts
 }
 
 // Commands are the user's test commands in a run.
@@ -81,7 +82,7 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 		Env:      func() []string { return sys.TestsEnv(s.Cluster.SeenByClients()) },
 		Parallel: parallel, Pause: pause, Paused: on.Plan.Load.Off, Timeout: sys.TestsTimeout(), Recovery: on.recovery(),
 		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: c.wasSettling, Timeouts: o.Timeouts,
-		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service,
+		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service, SuiteWatcher: o.SuiteWatcher,
 		Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting,
 	})
 	if err != nil {

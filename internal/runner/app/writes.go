@@ -22,13 +22,14 @@ import (
 // rereadTimeout is the time limit of one GET that the harness repeats.
 const rereadTimeout = 5 * time.Second
 
-// RecordWrites stores what has become of the writes of the test commands. It must come after the last checks and after the recording of
-// requests, so that the requests which it repeats can change neither. "loadBegan" is when the commands began.
+// RecordWrites stores what has become of the writes of the test commands. It must come after the last checks of a round, and the
+// requests which it repeats must not be recorded. "loadBegan" is when the commands began.
 func RecordWrites(ctx context.Context, s *stage.Stage, tracker *writelog.Tracker, loadBegan int64, recovered bool) {
 	calm, faults := calmTimes(s.Ledger.Faults(), loadBegan)
 	if len(faults) == 0 {
 		return
 	}
+	slices.Reverse(faults) // only some resources are read again, and no checkpoint has looked at those of the last faults
 	seen := tracker.Record(calm)
 	if recovered {
 		get := func(ctx context.Context, one writelog.Get) (int, []byte) { return repeatGet(ctx, s.Cluster, one) }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"math"
 	"sync"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/pkg/harness/record"
 )
 
 // The switch never waits for the disk. Requests wait in memory, and those beyond this number are only counted.
@@ -31,13 +33,15 @@ type Requests struct {
 	watcher *watch.Watcher     // nil without machines
 	writes  *writelog.Tracker  // nil without test commands
 
-	rested time.Time // when noteResting last looked
+	tracking sync.Mutex // guards writes
+	rested   time.Time  // when noteResting last looked
 
-	mu        sync.Mutex
-	unwritten []request.Record
-	missed    uint64
-	phase     request.Phase
-	observers []func(request.Record)
+	mu             sync.Mutex
+	unwritten      []request.Record
+	missed         uint64
+	phase          request.Phase
+	ownFrom, ownTo int64 // in this time, the harness itself was the client
+	observers      []func(request.Record)
 }
 
 // Begin begins to record. Without the requests a run can still be judged, so errors are only logged.
@@ -101,8 +105,26 @@ func (l *Requests) GivenUp(ago time.Duration) []request.Record {
 	return l.watcher.GivenUp(ago)
 }
 
-// Writes returns the tracker of the writes of the test commands; nil if there is none. Use it only after Close.
-func (l *Requests) Writes() *writelog.Tracker { return l.writes }
+// WithWrites calls a function with the tracker of the writes of the test commands, if there is one. The load must rest. What the
+// function sends from the machine of the clients is not recorded.
+func (l *Requests) WithWrites(use func(*writelog.Tracker)) {
+	if l.writes == nil {
+		return
+	}
+	l.tracking.Lock()
+	defer l.tracking.Unlock()
+	from := record.Monotonic()
+	l.setOwn(from, math.MaxInt64)
+	use(l.writes)
+	l.setOwn(from, record.Monotonic())
+}
+
+func (l *Requests) setOwn(from, to int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.ownFrom = from
+	l.ownTo = to
+}
 
 // Enter sets the phase of the next requests.
 func (l *Requests) Enter(phase request.Phase) {
@@ -121,6 +143,9 @@ func (l *Requests) Follow(observe func(request.Record)) {
 func (l *Requests) add(one request.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if one.From == network.Clients && l.ownFrom < one.Sent && one.Sent < l.ownTo {
+		return
+	}
 	for _, observe := range l.observers {
 		observe(one)
 	}
@@ -137,6 +162,8 @@ func (l *Requests) trackWrites(batch []request.Record, hasMissed bool) {
 	if l.writes == nil {
 		return
 	}
+	l.tracking.Lock()
+	defer l.tracking.Unlock()
 	for i := range batch {
 		l.writes.Add(&batch[i])
 	}

@@ -46,6 +46,7 @@ type Options struct {
 	SuiteDir string // where it runs
 	// SuiteService runs in place of that line, unless it is nil. It sees Dir.
 	SuiteService *host.Job
+	SuiteWatcher SuiteWatcher // may be nil
 	// IsRestarting makes the suite, as load, pause after a failure. It would take the processors from a node that starts. It may be nil.
 	IsRestarting func() bool
 	// Open returns the requests of the suite's machine that were sent since a moment, and have no reply yet. It may be nil.

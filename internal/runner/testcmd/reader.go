@@ -10,13 +10,16 @@ import (
 	"whitewater/internal/network/request/protocols"
 )
 
-// Reader tells what requests mean for the steady state. Its zero value is ready for use by one goroutine at a time.
+// Reader tells what requests mean. Its zero value is ready for use by one goroutine at a time.
 type Reader struct{ purposes purposes }
 
 // asksVersion matches what SQL libraries send on each new connection. It comes as their pools grow, which can look like a poll.
 var asksVersion = regexp.MustCompile(`(?i)^SELECT (pg_catalog\.|@@)?version$`)
 
-// Read returns false for a request that shows neither work nor a failure to work.
+// Purpose is [protocols.Purpose], and quicker for a name that it knows.
+func (reader *Reader) Purpose(k request.Kind) request.Purpose { return reader.purposes.of(k) }
+
+// Read tells what a request means for the steady state. It returns false for a request that shows neither work nor a failure to work.
 func (reader *Reader) Read(r request.Record) (steady.Request, bool) {
 	p := reader.purposes.of(r.Kind)
 	p.Prepares = p.Prepares || (r.From != network.Clients && asksVersion.MatchString(r.Name))

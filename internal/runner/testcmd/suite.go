@@ -37,7 +37,14 @@ func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, late)
 	defer cancel()
 	c.tape.begin()
-	return c.execute(ctx, Command{Command: runfolder.SuiteCommand(as)}, 0, nil)
+	if c.o.SuiteWatcher != nil {
+		c.o.SuiteWatcher.BeginSuite()
+	}
+	x := c.execute(ctx, Command{Command: runfolder.SuiteCommand(as)}, 0, nil)
+	if c.o.SuiteWatcher != nil {
+		c.o.SuiteWatcher.EndSuite(x.Outcome == runfolder.Succeeded, c.openRequests())
+	}
+	return x
 }
 
 // TrySuite returns an error unless the suite, if any, passes twice: one that cannot be repeated would fail after any fault. It waits for a
@@ -168,7 +175,7 @@ func (c *Composer) beginSuite(ctx context.Context) {
 	starting, cancel := context.WithTimeout(ctx, c.suiteLimit())
 	defer cancel()
 	defer c.o.Doing.Wait("the first request of the suite, which is now the load", c.suiteLimit())()
-	for starting.Err() == nil && !c.o.Paused && before > 0 && c.meter.answers().Heard() == before {
+	for starting.Err() == nil && !c.IsPaused() && before > 0 && c.meter.answers().Heard() == before {
 		_ = sleep.For(starting, servedPoll)
 	}
 }

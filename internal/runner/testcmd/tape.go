@@ -21,7 +21,7 @@ type tape struct {
 	began    int64
 	lastSent int64 // of any request that has ended
 	present  suite.Tape
-	purposes purposes
+	reader   Reader
 }
 
 func (t *tape) begin() {
@@ -38,7 +38,12 @@ func (t *tape) add(r request.Record) {
 		return
 	}
 	t.lastSent = max(t.lastSent, r.Sent)
-	p := t.purposes.of(r.Kind)
+	t.present.Add(t.reader.ReadCall(r))
+}
+
+// ReadCall tells what a request of the suite means for its test.
+func (reader *Reader) ReadCall(r request.Record) suite.Request {
+	p := reader.purposes.of(r.Kind)
 	one := suite.Request{Name: r.Name, Writes: p.MayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
 	one.Removes = p.Removes
 	if r.Outcome == request.Error || (r.Outcome != request.OK && r.IsAwaited()) {
@@ -49,7 +54,7 @@ func (t *tape) add(r request.Record) {
 		one.Error = fmt.Sprintf("`%s` to %s got %s", r.Name, r.To, text)
 		one.Refused = blamesServer
 	}
-	t.present.Add(one)
+	return one
 }
 
 // times returns when the present try began, and when the last request was sent that has ended.

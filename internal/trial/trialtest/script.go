@@ -13,8 +13,10 @@ import (
 
 // Script is a [trial.Runner] whose outcomes come from functions.
 type Script struct {
-	OnRun     func(context.Context, trial.Spec) (trial.Outcome, error)
-	OnRejudge func(suite.Record) trial.Outcome // only needed if an outcome needs a study
+	OnRun func(context.Context, trial.Spec) (trial.Outcome, error)
+	// OnCheckpoint is only needed for a run that goes step by step.
+	OnCheckpoint func(*runfolder.Folder) runfolder.Result
+	OnRejudge    func(suite.Record) trial.Outcome // only needed if an outcome needs a study
 }
 
 // Run implements [trial.Runner]. It leaves a run folder with the result.
@@ -30,6 +32,11 @@ func (s *Script) Run(ctx context.Context, spec trial.Spec) (trial.Outcome, error
 		}
 	}
 	return outcome, errors.Join(runErr, folder.WriteResult(outcome.Result))
+}
+
+// AtCheckpoint implements [trial.Runner].
+func (s *Script) AtCheckpoint(_ context.Context, folder *runfolder.Folder, _ *suite.Record) (runfolder.Result, error) {
+	return s.OnCheckpoint(folder), nil
 }
 
 // Rejudge implements [trial.Runner].

@@ -16,11 +16,16 @@ const (
 	Something = "something"
 )
 
+// Background is the call of a [Rule] for requests that belong to none.
+const Background = "none"
+
 // Rule chooses one request.
 type Rule struct {
 	From, To  []string      // machines
 	Name      string        // {} stands for a word, and * for any text; "": any name
 	Narrow    bool          // {} stands for no word that was seen there before, once a request has had a value there
+	Call      string        // the name of the client's request that causes it, with the same wildcards; "": any
+	AtOnce    bool          // another rule may hit its caller right after it
 	New       bool          // no such request was seen before the trap was armed
 	Finds     string        // Nothing, Something, or "" for both
 	Nth       int           // of the requests that match; 0 is like 1
@@ -34,15 +39,17 @@ type Rule struct {
 // armed is a rule in a set.
 type armed struct {
 	Rule
-	name    *regexp.Regexp
-	matches int
-	strike  *Strike
-	struck  string // the name of its request
+	name, call *regexp.Regexp
+	matches    int
+	strike     *Strike
+	struck     string // the name of its request
 }
 
-func arm(r Rule) *armed {
-	pattern := strings.NewReplacer(`\*`, `.*`, regexp.QuoteMeta(request.Value), `[^/: ]*`).Replace(regexp.QuoteMeta(cmp.Or(r.Name, "*")))
-	return &armed{Rule: r, name: regexp.MustCompile("^" + strings.ToValidUTF8(pattern, ".") + "$")}
+func arm(r Rule) *armed { return &armed{Rule: r, name: patternOf(r.Name), call: patternOf(r.Call)} }
+
+func patternOf(name string) *regexp.Regexp {
+	pattern := strings.NewReplacer(`\*`, `.*`, regexp.QuoteMeta(request.Value), `[^/: ]*`).Replace(regexp.QuoteMeta(cmp.Or(name, "*")))
+	return regexp.MustCompile("^" + strings.ToValidUTF8(pattern, ".") + "$")
 }
 
 func (r *armed) fits(m request.Moment) bool {

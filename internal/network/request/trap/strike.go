@@ -53,7 +53,7 @@ func newStrike(r *armed, position int, m request.Moment) *Strike {
 	s := &Strike{Rule: r.Rule, At: record.Monotonic(), released: make(chan struct{})}
 	s.hit = request.Hit{
 		Aim:    request.Aim{Name: r.nameOf(m), Then: r.Then, Empty: m.Empty, Resting: r.Idle >= request.LongIdle, Times: r.Times},
-		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Rule: position,
+		Caller: m.From, Callee: m.To, Connection: m.Connection, Sent: m.Sent, Call: m.Call, CallName: m.CallName, Rule: position,
 	}
 	s.port = m.Port
 	s.owesError = r.Then == request.Refuse && m.Answer(r.Then).Restarts

@@ -26,9 +26,11 @@ type sort struct {
 
 // Trap has at most one armed set. Any goroutine may use it, and the zero value is ready.
 type Trap struct {
-	mu   sync.Mutex // also guards its sets
-	seen map[sort]bool
-	set  *Set
+	mu    sync.Mutex // also guards its sets
+	seen  map[sort]bool
+	calls map[string]bool // the names among those that clients have sent
+	set   *Set
+	stall *stall // may be nil
 }
 
 // Set is rules that were armed together. Each strikes once. Of two that fit, the earlier comes first.
@@ -84,6 +86,9 @@ func (t *Trap) Offer(m request.Moment) (s *Strike) {
 	if isNew && (s != nil || !isArmed) {
 		t.remember(m)
 	}
+	if s == nil {
+		return t.stall.hold(m)
+	}
 	return s
 }
 
@@ -95,6 +100,10 @@ func (t *Trap) isNew(port uint16, name string) bool {
 func (t *Trap) remember(m request.Moment) {
 	if t.seen == nil {
 		t.seen = map[sort]bool{}
+		t.calls = map[string]bool{}
+	}
+	if m.From == record.Clients {
+		t.calls[m.Name] = true
 	}
 	t.seen[sort{m.Port, m.Name}] = true
 	if m.FirstName != "" {
@@ -116,6 +125,18 @@ func (s *Set) isSibling(r *armed, m request.Moment) bool {
 	return isOther && s.trap.seen[sort{m.Port, m.Name}] && s.trap.seen[sort{m.Port, r.Name}]
 }
 
+// isInCall reports whether a request belongs to the call of a rule. A known call such as "GET /users/me" is no "GET /users/{}".
+func (s *Set) isInCall(r *armed, m request.Moment) bool {
+	switch r.Call {
+	case "", m.CallName:
+		return true
+	case Background:
+		return m.Call == request.NoCall
+	}
+	isSibling := s.trap.calls[m.CallName] && s.trap.calls[r.Call]
+	return m.CallName != "" && !isSibling && r.call.MatchString(m.CallName)
+}
+
 // again returns the strike that hits a retry of its request.
 func (s *Set) again(m request.Moment) *Strike {
 	for _, r := range s.rules {
@@ -124,7 +145,8 @@ func (s *Set) again(m request.Moment) *Strike {
 			continue
 		}
 		isRetry := k.repeats() && k.hit.Caller == m.From && k.hit.Name == r.nameOf(m) && (m.Name == r.struck || !s.isSibling(r, m))
-		if k.endsRestart(m) || (isRetry && r.fits(m)) {
+		isOfOtherCall := r.Call != "" && m.Call != k.hit.Call && (r.Times == 0 || !s.isInCall(r, m))
+		if k.endsRestart(m) || (isRetry && !isOfOtherCall && r.fits(m)) {
 			k.count()
 			return k
 		}
@@ -138,13 +160,13 @@ func (s *Set) choose(m request.Moment, isNew bool) *Strike {
 	busy, now := false, record.Monotonic()
 	for _, k := range s.strikes {
 		lasts := k.Ended() == 0
-		if lasts && k.Then.Halts() || !isNew && k.hit.Caller == m.From && time.Duration(now-max(k.last.Load(), k.Ended())) < spacing {
+		if lasts && k.Then.Halts() || !isNew && !k.AtOnce && k.hit.Caller == m.From && time.Duration(now-max(k.last.Load(), k.Ended())) < spacing {
 			return nil
 		}
 		busy = busy || lasts
 	}
 	for i, r := range s.rules {
-		if r.strike != nil || (r.New && !isNew) || (busy && r.Then.Halts()) || s.hadChance(r, m) || !r.fits(m) || s.isSibling(r, m) {
+		if r.strike != nil || (r.New && !isNew) || (busy && r.Then.Halts()) || s.hadChance(r, m) || !r.fits(m) || s.isSibling(r, m) || !s.isInCall(r, m) {
 			continue
 		}
 		if r.matches++; r.matches >= r.Nth {

@@ -22,6 +22,7 @@ type call struct {
 	request.Record
 	*request.Content     // that of the record
 	on                   *connection
+	origin               *call // the request of a client that has caused it, or itself; may be nil
 	formerly             []string
 	firstName            string // see [request.Moment]
 	requestEnd, replyEnd int64  // positions in the two directions

@@ -50,6 +50,7 @@ type Watcher struct {
 
 	mu       sync.Mutex
 	byFlow   map[Flow]*connection // from the caller; nil after Close
+	serving  serving
 	byAge    list.List
 	moments  []request.Moment // of the last segment
 	sampled  []*call          // likewise: see usage.isSampled
@@ -61,7 +62,7 @@ type Watcher struct {
 
 // New returns a watcher that calls "found" at the end of each request. That must not block.
 func New(found func(request.Record)) *Watcher {
-	return &Watcher{found: found, now: monotonic.NewClock(), byFlow: map[Flow]*connection{}}
+	return &Watcher{found: found, now: monotonic.NewClock(), byFlow: map[Flow]*connection{}, serving: serving{}}
 }
 
 // Sent takes a segment that a node has sent, whether or not it will arrive. It returns the requests and replies that their receiver
@@ -86,6 +87,7 @@ func (w *Watcher) Sent(s Segment) []request.Moment {
 		one.offerCut()
 	}
 	w.cuttable = w.cuttable[:0]
+	w.serving.attribute(w.moments)
 	return w.moments
 }
 

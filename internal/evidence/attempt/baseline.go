@@ -1,0 +1,88 @@
+package attempt
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+)
+
+// Baseline is what the suite causes without faults.
+type Baseline struct {
+	last   *Traffic
+	stable map[Route]int // the effects of which each run has equally many
+
+	writes map[string]int           // the accepted calls of all runs, by name
+	jobs   map[string]map[Route]int // the background effects that have followed those
+}
+
+// NewBaseline takes some runs that have passed one after the other. There must be at least one.
+func NewBaseline(runs []*Traffic) *Baseline {
+	b := &Baseline{last: runs[len(runs)-1], writes: map[string]int{}, jobs: map[string]map[Route]int{}}
+	b.stable = b.last.count(Work.isEffect)
+	var writes []Call
+	for _, t := range runs {
+		counts := t.count(Work.isEffect)
+		maps.DeleteFunc(b.stable, func(r Route, n int) bool { return counts[r] != n })
+		writes = append(writes, t.acceptedWrites()...)
+	}
+	slices.SortFunc(writes, func(x, y Call) int { return cmp.Compare(x.Sent, y.Sent) })
+	for _, c := range writes {
+		b.writes[c.Name]++
+	}
+	for _, t := range runs {
+		b.learnJobs(t, writes)
+	}
+	return b
+}
+
+// learnJobs puts each background effect down to the last write before it.
+func (b *Baseline) learnJobs(t *Traffic, writes []Call) {
+	for _, w := range t.work {
+		before, _ := slices.BinarySearchFunc(writes, w.Sent, func(c Call, when int64) int { return cmp.Compare(c.Sent, when) })
+		if before == 0 || !w.isJob() {
+			continue
+		}
+		name := writes[before-1].Name
+		if b.jobs[name] == nil {
+			b.jobs[name] = map[Route]int{}
+		}
+		b.jobs[name][w.Route]++
+	}
+}
+
+// Calls returns how many one run makes.
+func (b *Baseline) Calls() int { return b.last.Calls() }
+
+// HasJobs reports whether effects follow the suite's writes in the background.
+func (b *Baseline) HasJobs() bool { return len(b.jobs) > 0 }
+
+// IsJob reports whether a request is one of those.
+func (b *Baseline) IsJob(r Route) bool {
+	for _, jobs := range b.jobs {
+		if jobs[r] > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// Missing names the background effects that the accepted writes of a run should have caused, and have not so far.
+func (b *Baseline) Missing(t *Traffic) (names []string) {
+	const rounding = 0.01
+	due := map[Route]float64{}
+	for _, c := range t.acceptedWrites() {
+		for route, n := range b.jobs[c.Name] {
+			due[route] += float64(n) / float64(b.writes[c.Name])
+		}
+	}
+	ofCalls := b.last.count(func(w Work) bool { return w.isEffect() && !w.isJob() })
+	jobs, all := t.count(Work.isJob), t.count(Work.isEffect)
+	for route, n := range due {
+		done := max(jobs[route], all[route]-ofCalls[route]) // a job may have fallen within a call
+		if done < int(n+rounding) {
+			names = append(names, route.String())
+		}
+	}
+	slices.Sort(names)
+	return names
+}

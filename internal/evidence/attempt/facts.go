@@ -1,0 +1,137 @@
+package attempt
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"whitewater/internal/network/request"
+)
+
+// shortestDelay is the least by which a call must be slowed until the time limit of a test comes into question.
+const shortestDelay = 200 * time.Millisecond
+
+// mostRefusals bounds the record of a run.
+const mostRefusals = 20
+
+// Compare returns the facts of a run whose fault began at a moment. The hit is empty if that was at no request.
+func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
+	f := Facts{Missing: b.Missing(t), Slowed: b.slowed(t, began), IsOvercome: true}
+	var struck *Call
+	for i, c := range t.calls {
+		isStruck := c.Sent == hit.Call
+		if isStruck {
+			struck = &t.calls[i]
+		}
+		switch {
+		case b.isUsual(t, c, isStruck):
+		case c.Refused || c.Answer == "429":
+			f.noteRefusal(c, t.calls[i+1:], began)
+		case isStruck, hit.Call <= request.NoCall && f.Rejection == "" && c.Ended >= began:
+			f.Rejection = fmt.Sprintf("`%s` got %s", c.Name, c.Answer)
+		}
+	}
+	f.IsOvercome = f.IsOvercome && len(f.Refusals) > 0
+	if hit.Then != "" && !hit.Then.WhileIdle() {
+		f.Evidence = b.evidence(t, hit, struck)
+		f.Evidence.IsMasked = f.Evidence.IsMasked && (struck != nil || len(f.Refusals) == 0)
+	}
+	return f
+}
+
+// isUsual reports whether a call was told of success, or has got what it gets without faults. A test may well expect a 500.
+func (b *Baseline) isUsual(t *Traffic, c Call, isStruck bool) bool {
+	promisesNothing := c.Answer == "202" || (len(c.Answer) == 3 && strings.HasPrefix(c.Answer, "3"))
+	if c.Error == "" && !promisesNothing {
+		return true
+	}
+	if before, found := b.last.counterpart(c); found && before.Answer == c.Answer {
+		return true
+	}
+	if isStruck && c.Error != "" {
+		return false
+	}
+	mayBePoll := !c.Refused && !c.Writes
+	usual := b.last.countLike(c)
+	return usual > 0 && (mayBePoll || t.countLike(c) <= usual)
+}
+
+func (f *Facts) noteRefusal(c Call, later []Call, began int64) {
+	if len(f.Refusals) < mostRefusals {
+		f.Refusals = append(f.Refusals, c.Error)
+	}
+	f.IsDisturbed = f.IsDisturbed || c.Ended < began
+	next := slices.IndexFunc(later, func(other Call) bool { return !other.Unsent })
+	isRepeated := next >= 0 && later[next].Name == c.Name && later[next].Sum == c.Sum
+	waitsToRepeat := c.Unsent && next >= 0 && len(f.Refusals) > 1
+	f.IsOvercome = f.IsOvercome && (isRepeated || waitsToRepeat)
+	f.RepeatsWrite = f.RepeatsWrite || (isRepeated && c.Writes)
+}
+
+// slowed gives the call that was delayed most all the time that the calls have lost, because the limit of a test is for their sum.
+func (b *Baseline) slowed(t *Traffic, began int64) (slowest Delay) {
+	var most, sum, usual time.Duration
+	for _, c := range t.calls {
+		before, _ := b.last.counterpart(c)
+		delay := time.Duration((c.Ended - c.Sent) - (before.Ended - before.Sent))
+		if c.Ended < began || c.Unsent || delay < shortestDelay {
+			continue
+		}
+		sum += delay
+		if delay > most {
+			most = delay
+			usual = time.Duration(before.Ended - before.Sent)
+			slowest = Delay{Call: c.Name, Nth: c.nth}
+		}
+	}
+	slowest.Took = usual + sum
+	return slowest
+}
+
+func (b *Baseline) evidence(t *Traffic, hit request.Hit, struck *Call) (e Evidence) {
+	at := slices.IndexFunc(t.work, func(w Work) bool { return w.Connection == hit.Connection && w.Sent == hit.Sent })
+	if at >= 0 { // otherwise its caller still waits
+		e.IsWrite = t.work[at].Writes
+		e.Done, e.Usual = b.timesDone(t, t.work[at], struck)
+	}
+	e.IsMasked = e.Usual == 0 || e.Done != e.Usual || b.hasOtherEffects(t)
+	if at >= 0 && !hit.Then.Breaks() && !hit.Then.Kills() && hit.GaveUp == 0 && e.Usual == 0 { // its caller has only waited
+		e.IsMasked = b.hasOtherEffects(t)
+	}
+	if struck != nil {
+		e.Call = struck.Name
+		e.Answer = struck.Answer
+		e.IsMasked = (e.IsMasked || hit.GaveUp > 0) && b.isUsual(t, *struck, true)
+	}
+	return e
+}
+
+// timesDone counts within the call. For background work, it compares the whole runs.
+func (b *Baseline) timesDone(t *Traffic, hit Work, struck *Call) (done, usual int) {
+	if struck == nil {
+		usual, isStable := b.stable[hit.Route]
+		if !isStable {
+			return 0, 0
+		}
+		return max(0, 1+t.count(Work.isEffect)[hit.Route]-usual), 1
+	}
+	before, found := b.last.counterpart(*struck)
+	if !found {
+		return 0, 0
+	}
+	within := func(t *Traffic, c Call) int {
+		return t.count(func(w Work) bool { return w.IsDone && w.Call == c.Sent })[hit.Route]
+	}
+	return within(t, *struck), within(b.last, before)
+}
+
+func (b *Baseline) hasOtherEffects(t *Traffic) bool {
+	counts := t.count(Work.isEffect)
+	for route, usual := range b.stable {
+		if counts[route] != usual {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,88 @@
+package attempt
+
+import (
+	"time"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+)
+
+// Role says why the suite was run. Run folders store these names.
+type Role string
+
+// The roles.
+const (
+	Faulty   Role = "fault"
+	Recovery Role = "recovery"  // without a fault, until the suite passes again
+	Calm     Role = "calm"      // without a fault, to see whether a test is flaky
+	Clean    Role = "clean"     // the same request is lost before any work is done
+	SlowCall Role = "slow-call" // the call is as slow as under the fault, and nothing breaks
+	Stalled  Role = "stalled"   // background work stands still from the moment of the fault, and nothing breaks
+)
+
+// Record is all runs of the suite for one step. Times are CLOCK_MONOTONIC nanoseconds.
+type Record struct {
+	Step   string         `json:"step"`
+	From   int64          `json:"from"`
+	To     int64          `json:"to"`
+	Action request.Action `json:"action,omitempty"` // "": the fault is at no request
+	Runs   []Run          `json:"runs,omitempty"`
+	// HasJobs means that the suite causes effects in the background, for which a test may wait.
+	HasJobs bool `json:"jobs,omitempty"`
+	// IsStuck means that the suite has not passed again.
+	IsStuck bool `json:"stuck,omitempty"`
+}
+
+// Run is one run of the suite.
+type Run struct {
+	Role      Role      `json:"role"`
+	Execution int       `json:"execution"` // its number among the test commands
+	Try       suite.Try `json:"-"`         // of that execution
+	Passed    bool      `json:"passed,omitempty"`
+	AfterPass bool      `json:"after_pass,omitempty"` // the run before it has passed, and so has left nothing behind
+	Hit       bool      `json:"hit,omitempty"`
+	TimedOut  bool      `json:"timed_out,omitempty"` // the caller has given up waiting for something late
+	Facts
+}
+
+// Facts are the differences between the requests of a run and those of the baseline.
+type Facts struct {
+	Evidence Evidence `json:"evidence,omitzero"`
+	// Refusals has a text for each call that got no reply, or one that blames the service.
+	Refusals []string `json:"refusals,omitempty"`
+	// IsDisturbed means that one of those came before the fault.
+	IsDisturbed bool `json:"disturbed,omitempty"`
+	// IsOvercome means that the suite has repeated each of those calls at once, until it succeeded. RepeatsWrite means that one was a write.
+	IsOvercome   bool `json:"overcome,omitempty"`
+	RepeatsWrite bool `json:"repeats_write,omitempty"`
+	// Rejection describes an answer that is neither a refusal nor a success: that of the call that was hit or, without one, of any.
+	Rejection string `json:"rejection,omitempty"`
+	// Slowed is the call that the fault has delayed most, if a test can have noticed that.
+	Slowed Delay `json:"slowed,omitzero"`
+	// Missing names the background effects that did not come.
+	Missing []string `json:"missing,omitempty"`
+}
+
+// Delay is the time that the nth call of a name has taken.
+type Delay struct {
+	Call string        `json:"call"`
+	Nth  int           `json:"nth"`
+	Took time.Duration `json:"took"`
+}
+
+func (r Record) runsAs(role Role) (all []Run) {
+	for _, run := range r.Runs {
+		if run.Role == role {
+			all = append(all, run)
+		}
+	}
+	return all
+}
+
+// CalmTries returns the runs that no fault can have disturbed.
+func (r Record) CalmTries() (all []suite.Try) {
+	for _, run := range r.runsAs(Calm) {
+		all = append(all, run.Try)
+	}
+	return all
+}

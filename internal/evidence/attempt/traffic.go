@@ -1,0 +1,117 @@
+package attempt
+
+import (
+	"fmt"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+)
+
+// mostRequests bounds the calls, and the other requests, that are kept of one run of the suite.
+const mostRequests = 100_000
+
+// Call is a request of the suite.
+type Call struct {
+	suite.Request
+	Answer string // see [Evidence]
+	Sum    uint64 // equal for equal requests
+	nth    int    // of the calls with its name
+}
+
+// Route is the requests of one name between two services.
+type Route struct{ From, To, Name string }
+
+func (r Route) String() string { return fmt.Sprintf("`%s` from %s to %s", r.Name, r.From, r.To) }
+
+// Work is a request that has ended.
+type Work struct {
+	Route
+	Call       int64 // see [request.Record]
+	Connection int
+	Sent       int64
+	Writes     bool
+	IsDone     bool // the callee has done a write, or the caller has got what it has read
+	IsEmpty    bool // it has found nothing
+}
+
+func (w Work) isEffect() bool { return w.Writes && w.IsDone && !w.IsEmpty }
+
+func (w Work) isJob() bool { return w.isEffect() && w.Call == request.NoCall }
+
+// Traffic is the requests of one run of the suite, and the background work after it. Its zero value is ready for use.
+type Traffic struct {
+	calls  []Call
+	byName map[string][]int // indexes of calls
+	work   []Work
+}
+
+// AddCall takes the next call that has ended.
+func (t *Traffic) AddCall(c Call) {
+	if len(t.calls) == mostRequests {
+		return
+	}
+	if t.byName == nil {
+		t.byName = map[string][]int{}
+	}
+	t.byName[c.Name] = append(t.byName[c.Name], len(t.calls))
+	c.nth = len(t.byName[c.Name])
+	t.calls = append(t.calls, c)
+}
+
+// AddWork takes the next request that has ended, also if it is a call.
+func (t *Traffic) AddWork(w Work) {
+	if len(t.work) < mostRequests {
+		t.work = append(t.work, w)
+	}
+}
+
+// Calls returns how many have ended.
+func (t *Traffic) Calls() int { return len(t.calls) }
+
+// HasWrittenSince reports whether the suite has made a write since a moment.
+func (t *Traffic) HasWrittenSince(when int64) bool {
+	for i := len(t.calls) - 1; i >= 0 && t.calls[i].Ended >= when; i-- {
+		if t.calls[i].Writes && t.calls[i].Sent >= when {
+			return true
+		}
+	}
+	return false
+}
+
+// counterpart returns the call that has the place of one from another run.
+func (t *Traffic) counterpart(c Call) (Call, bool) {
+	if all := t.byName[c.Name]; c.nth <= len(all) {
+		return t.calls[all[c.nth-1]], true
+	}
+	return Call{}, false
+}
+
+// countLike returns how many calls have the name and the answer of one.
+func (t *Traffic) countLike(c Call) (n int) {
+	for _, i := range t.byName[c.Name] {
+		if t.calls[i].Answer == c.Answer {
+			n++
+		}
+	}
+	return n
+}
+
+func (t *Traffic) count(counts func(Work) bool) map[Route]int {
+	all := map[Route]int{}
+	for _, w := range t.work {
+		if counts(w) {
+			all[w.Route]++
+		}
+	}
+	return all
+}
+
+// acceptedWrites returns the calls that may have caused a job.
+func (t *Traffic) acceptedWrites() (all []Call) {
+	for _, c := range t.calls {
+		if c.Writes && c.Error == "" {
+			all = append(all, c)
+		}
+	}
+	return all
+}

@@ -1,0 +1,198 @@
+package attempt
+
+import (
+	"slices"
+	"strings"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+)
+
+// Outcome is what an attempt has shown.
+type Outcome string
+
+// The outcomes.
+const (
+	Missed     Outcome = "missed"     // its request did not come
+	Undecided  Outcome = "undecided"  // a run that it needs could not be made
+	Unreadable Outcome = "unreadable" // a test has failed, and its calls cannot be read, so only calibration can tell why
+	Unnoticed  Outcome = "unnoticed"  // no test has failed because of it
+	Reported   Outcome = "reported"   // tests have only failed on an error
+	Late       Outcome = "late"       // a test has given up waiting, and all work was done in time
+	Lost       Outcome = "lost"       // a test has given up waiting for work that was never done
+	Odd        Outcome = "odd"        // a test has failed in a way that proves no bug, but deserves a look
+	Wrong      Outcome = "wrong"      // a test has got a wrong result with the fault, both times, and in no control
+)
+
+// calmRuns is how often the suite runs without a fault to show that a test is flaky.
+const calmRuns = 5
+
+// Verdict is the outcome of an attempt with its reasons.
+type Verdict struct {
+	Outcome  Outcome
+	Run      Run             // the one with the fault that counts
+	Failures []suite.Failure // that the outcome is about
+	Why      string          // for Lost, Odd and Wrong
+	// Needs is the run that can still change the outcome; "": none.
+	Needs Role
+}
+
+// Judged is a record with its verdict.
+type Judged struct {
+	Record
+	Verdict
+}
+
+func (v Verdict) is(o Outcome, why string) Verdict {
+	v.Outcome = o
+	v.Why = why
+	return v
+}
+
+func (v Verdict) needs(role Role) Verdict {
+	v.Needs = role
+	return v
+}
+
+// without drops the failures that a control has, too.
+func (v Verdict) without(has func(suite.Failure) bool) Verdict {
+	v.Failures = slices.DeleteFunc(slices.Clone(v.Failures), has)
+	return v
+}
+
+// Decide returns the verdict so far. "calm" has the suite's runs without faults from before the attempt.
+func (r Record) Decide(calm suite.Study) Verdict {
+	calm = calm.With(r.CalmTries())
+	faulty := r.runsAs(Faulty)
+	if len(faulty) > 0 && faulty[0].mayHaveInherited() {
+		faulty = faulty[1:]
+	}
+	if len(faulty) == 0 {
+		return Verdict{Outcome: Undecided, Needs: Faulty}
+	}
+	v := r.atFirstSight(faulty[0], calm)
+	if v.Outcome != Wrong && v.Outcome != Odd {
+		return v
+	}
+	if explained, isOver := r.byDelay(&v); isOver {
+		return explained
+	}
+	return r.byRecurrence(v, faulty[1:])
+}
+
+// mayHaveInherited reports whether what has gone wrong in a run may be due to the attempt before it.
+func (run Run) mayHaveInherited() bool {
+	isExplained := run.Hit && len(run.Refusals) > 0
+	return run.IsDisturbed || (!run.AfterPass && !run.Passed && !isExplained)
+}
+
+// atFirstSight returns Wrong or Odd for what further controls must bear out.
+func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
+	v := Verdict{Run: run, Failures: calm.Unusual(run.Try)}
+	wasKilled := !run.Passed && !run.Try.HasFailed()
+	switch {
+	case !run.Hit:
+		return v.is(Missed, "")
+	case run.IsDisturbed:
+		return v.is(Undecided, "")
+	case !wasKilled && len(v.Failures) == 0:
+		return v.is(Unnoticed, "")
+	case !run.Try.Legible:
+		return v.is(Unreadable, "")
+	case len(run.Refusals) > 0:
+		return r.afterRefusal(v, calm)
+	case wasKilled:
+		return v.lateOrLost()
+	case run.Rejection != "":
+		return v.is(Odd, run.Rejection+", which does not tell the client to try again")
+	}
+	return v.is(Wrong, "although no error stopped it")
+}
+
+// afterRefusal looks for a test that has gone on after its error.
+func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
+	run, reported := all.Run, all.is(Reported, "")
+	_, isHalfDone := r.Action.Clean()
+	v := all.without(func(f suite.Failure) bool { return calm.IsStoppedByError(run.Try, f, isHalfDone) })
+	controls := r.runsAs(Clean)
+	switch {
+	case len(v.Failures) == 0:
+		return reported
+	case !isHalfDone && run.IsOvercome && run.RepeatsWrite:
+		return v.is(Odd, "the suite had repeated a write that got an error")
+	case !isHalfDone, r.Action.Kills() && !run.IsOvercome: // no control has the errors of a crash
+		return reported
+	case len(controls) == 0:
+		return reported.needs(Clean)
+	}
+	control := controls[0]
+	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
+	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
+		v = v.without(control.Try.Shows)
+	} else {
+		v = v.without(control.Try.HasTestOf)
+	}
+	switch {
+	case len(v.Failures) == 0, !control.isWhole(), !hasSameErrors && !run.IsOvercome:
+		return reported
+	case len(v.Failures) < len(all.Failures):
+		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
+	}
+	return v.is(Wrong, "but not if the request is lost before any work is done")
+}
+
+// isWhole reports whether a control has hit, and has ended by itself.
+func (run Run) isWhole() bool { return run.Hit && (run.Passed || run.Try.HasFailed()) }
+
+// byDelay takes the failures from v that mere slowness causes, too. It reports whether that decides the attempt, or a control is missing.
+func (r Record) byDelay(v *Verdict) (explained Verdict, isOver bool) {
+	for _, role := range r.delaysOf(v.Run) {
+		controls := r.runsAs(role)
+		if len(controls) == 0 {
+			return v.is(Undecided, "").needs(role), true
+		}
+		rest := v.without(controls[0].Try.Shows)
+		switch {
+		case len(rest.Failures) == 0 && role == Stalled:
+			return v.lateOrLost(), true
+		case len(rest.Failures) == 0:
+			return v.is(Late, ""), true
+		case !controls[0].isWhole():
+			rest = rest.is(Odd, "no control could show whether it has only waited too briefly")
+		}
+		*v = rest
+	}
+	return Verdict{}, false
+}
+
+func (r Record) delaysOf(run Run) (roles []Role) {
+	if run.Slowed.Call != "" {
+		roles = append(roles, SlowCall)
+	}
+	if r.HasJobs {
+		roles = append(roles, Stalled)
+	}
+	return roles
+}
+
+func (v Verdict) lateOrLost() Verdict {
+	if len(v.Run.Missing) == 0 {
+		return v.is(Late, "")
+	}
+	return v.is(Lost, "this work was not done within the time for recovery: "+strings.Join(v.Run.Missing, ", "))
+}
+
+func (r Record) byRecurrence(v Verdict, repeats []Run) Verdict {
+	if len(repeats) == 0 {
+		return v.is(Undecided, "").needs(Faulty)
+	}
+	recurring := v.without(func(f suite.Failure) bool { return !repeats[0].Try.Has(f) })
+	if len(recurring.Failures) > 0 && repeats[0].Hit {
+		return recurring
+	}
+	v = v.is(Odd, "but that did not recur with the same fault")
+	if len(r.runsAs(Calm)) < calmRuns {
+		return v.needs(Calm)
+	}
+	return v
+}

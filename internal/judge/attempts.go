@@ -1,0 +1,91 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+)
+
+// Attempts returns the verdicts of those that a run has made so far.
+func Attempts(commands runfolder.Commands) (all []attempt.Judged) {
+	var calm suite.Study
+	for _, x := range commands.Executions {
+		if x.Suite && x.Kind == runfolder.First && (hasSucceeded(x) || len(calm.Calm) > 0) {
+			calm.Calm = append(calm.Calm, x.Seen)
+		}
+	}
+	for _, r := range commands.Attempts {
+		all = append(all, attempt.Judged{Record: r, Verdict: r.Decide(calm)})
+		calm = calm.With(r.CalmTries())
+	}
+	return all
+}
+
+// IsOfAttempt reports whether a finding or a warning of some check and moment only says what an attempt has shown.
+func IsOfAttempt(all []attempt.Judged, name string, when int64) bool {
+	return name == plan.FindCommand && slices.ContainsFunc(all, func(a attempt.Judged) bool {
+		return a.From <= when && when <= a.To && a.Outcome != attempt.Unreadable
+	})
+}
+
+// Fails reports whether an attempt breaks a promise.
+func Fails(a attempt.Judged, promises []string) bool {
+	return a.Outcome == attempt.Wrong || (a.Outcome == attempt.Lost && slices.Contains(promises, check.PromiseNoLostWrites))
+}
+
+// TextOf says what has gone wrong in an attempt that is odd, lost or wrong.
+func TextOf(a attempt.Judged) string {
+	if a.Outcome == attempt.Wrong {
+		return fmt.Sprintf("%s (%s, %s)", saidIn(a), runfolder.SuiteCommand(runfolder.ParallelDriver), a.Why)
+	}
+	const longestQuote = 200 // the reason must not be cut off
+	return phrase.Cut(saidIn(a), longestQuote) + "; " + a.Why
+}
+
+func saidIn(a attempt.Judged) string {
+	if len(a.Failures) == 0 {
+		return "the suite did not end"
+	}
+	return a.Failures[0].String()
+}
+
+func (u *userSuite) isInAttempt(x runfolder.Execution) bool {
+	return slices.ContainsFunc(u.attempts, func(a attempt.Judged) bool { return a.From <= x.To && x.To <= a.To })
+}
+
+// failedAttempt returns the attempt that an execution has made fail.
+func (u *userSuite) failedAttempt(x runfolder.Execution) (attempt.Judged, bool) {
+	for _, a := range u.attempts {
+		if a.Run.Execution == x.Number && Fails(a, u.system.Promises) {
+			return a, true
+		}
+	}
+	return attempt.Judged{}, false
+}
+
+// warningsOfAttempts returns one for each attempt that deserves a look.
+func (u *userSuite) warningsOfAttempts() (all []runfolder.Warning) {
+	for _, a := range u.attempts {
+		if (a.Outcome == attempt.Odd || a.Outcome == attempt.Lost) && !Fails(a, u.system.Promises) {
+			all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: TextOf(a), When: a.To})
+		}
+	}
+	return all
+}
+
+// undecidedAttempts keeps a run from passing in which a test has failed, and the system has not recovered for the controls.
+func (u *userSuite) undecidedAttempts() (all []check.Finding) {
+	for _, a := range u.attempts {
+		if a.Outcome == attempt.Undecided {
+			text := a.Step + " has no verdict, because the suite did not pass between its runs with the fault: raise `recovery`"
+			all = append(all, check.Finding{Check: plan.FindCommand, Verdict: check.Unknown, Summary: text, When: a.To})
+		}
+	}
+	return all
+}

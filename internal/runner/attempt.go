@@ -1,0 +1,65 @@
+package runner
+
+import (
+	"context"
+	"errors"
+
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/attempts"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/internal/system"
+)
+
+var errNoSuite = errors.New("an attempt runs your suite once, and needs to see its requests: add --suite and `machines: true`, or remove `attempt`")
+
+// watchSuite begins to record what attempts need; nil if the run can have none.
+func (r *run) watchSuite() testcmd.SuiteWatcher {
+	sys := r.o.System
+	if !system.HasSuite(sys) || r.stage.Cluster.LAN() == nil || !(r.o.Stepwise || plan.HasAttempt(r.plan)) {
+		return nil
+	}
+	services := map[string]string{}
+	for _, node := range r.stage.Cluster.Nodes() {
+		services[node] = stage.ServiceOf(sys, node)
+	}
+	r.attempts.Stage = &r.stage
+	r.attempts.Recovery = r.plan.Expect.Recovery.Or(sys.Patience())
+	r.attempts.Recorder = attempts.NewRecorder(services)
+	r.requests.Follow(r.attempts.Recorder.Observe)
+	return r.attempts.Recorder
+}
+
+// stepOrAttempt carries out a step that repeats no others.
+func (r *run) stepOrAttempt(ctx context.Context, st *plan.Step, round string) error {
+	if st.Attempt {
+		return r.attempt(ctx, st, round)
+	}
+	early, canBeEarly := st.Action.(stage.Early)
+	if _, begins := st.Action.(stage.Fault); begins && !(canBeEarly && early.InFirstStart()) {
+		r.attempts.Recorder.Seal()
+	}
+	return r.stepUnlessQuiet(ctx, st, round)
+}
+
+func (r *run) attempt(ctx context.Context, st *plan.Step, round string) error {
+	if r.attempts.Recorder == nil {
+		return errNoSuite
+	}
+	r.attempts.Commands = r.commands.Composer
+	r.attempts.Step = func(ctx context.Context, st *plan.Step) error { return r.stepUnlessQuiet(ctx, st, round) }
+	r.watch.Explain("", "")
+	defer r.watch.doing.Linger("running the suite once with the fault, and again if a test fails without an error")()
+	if err := r.attempts.Rest(ctx); err != nil {
+		return err
+	}
+	r.attempts.Recorder.Seal()
+	outcome, err := r.attempts.Make(ctx, st)
+	if outcome == attempt.Wrong && r.o.Decided != nil && r.o.Hold == nil {
+		r.record.Update(r.stage.Cluster, func(*runfolder.State) {})
+		r.endIfDecided(ctx)
+	}
+	return err
+}

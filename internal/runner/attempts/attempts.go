@@ -1,0 +1,134 @@
+package attempts
+
+import (
+	"context"
+	"time"
+
+	"whitewater/internal/base/sleep"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
+	"whitewater/pkg/harness/record"
+)
+
+const (
+	lookPause = 5 * time.Millisecond
+	// usualTail is how long background work may go on after a run of the suite, unless a test has missed it.
+	usualTail = time.Second
+	// recoveryPause is the time between two runs of a suite that does not yet pass again.
+	recoveryPause = 500 * time.Millisecond
+)
+
+// Attempts makes those of one run. Its exported fields are required.
+type Attempts struct {
+	Stage    *stage.Stage
+	Commands *testcmd.Composer
+	Recorder *Recorder
+	Recovery time.Duration
+	// Step carries out a step as the timeline does.
+	Step func(context.Context, *plan.Step) error
+
+	baseline *attempt.Baseline // nil until the first attempt
+	calm     suite.Study
+	isStuck  bool // the suite has not passed within the time for recovery
+}
+
+// course is one attempt while it is made.
+type course struct {
+	*Attempts
+	step   *plan.Step
+	record attempt.Record
+	lasted time.Duration // how long the last run with the fault went on after that
+}
+
+// Rest lets the load come to an end.
+func (a *Attempts) Rest(ctx context.Context) error {
+	a.Commands.Pause()
+	if err := a.Commands.Drain(ctx); err != nil || a.baseline != nil {
+		return err
+	}
+	if a.Recorder.baseline().HasJobs() {
+		_ = sleep.For(ctx, usualTail)
+	}
+	a.baseline = a.Recorder.baseline()
+	a.calm = suite.Study{Calm: a.Commands.FirstTries()}
+	return ctx.Err()
+}
+
+// Make makes the attempt of a step, after Rest.
+func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, error) {
+	c := &course{Attempts: a, step: st}
+	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then, HasJobs: a.baseline.HasJobs()}
+	a.isStuck = a.isStuck && !a.Recorder.hasPassed()
+	err := c.makeRuns(ctx)
+	if ctx.Err() != nil {
+		return attempt.Undecided, ctx.Err()
+	}
+	c.record.To = record.Monotonic()
+	a.Commands.NoteAttempt(c.record)
+	outcome := c.record.Decide(a.calm).Outcome
+	a.calm = a.calm.With(c.record.CalmTries())
+	return outcome, err
+}
+
+func (c *course) makeRuns(ctx context.Context) error {
+	v := c.record.Decide(c.calm)
+	for ; v.Needs != "" && !c.isStuck; v = c.record.Decide(c.calm) {
+		if len(c.record.Runs) > 0 && !c.awaitPass(ctx, c.Recovery) {
+			c.isStuck = true
+			break
+		}
+		if err := c.makeRun(ctx, v); err != nil {
+			return err
+		}
+	}
+	// After a single error, the next attempt shows whether the system works. Otherwise the checkpoint gives it its whole time.
+	needsPass := len(v.Run.Refusals) != 1 && v.Outcome != attempt.Wrong
+	c.record.IsStuck = c.isStuck || (needsPass && !c.awaitPass(ctx, 0))
+	return nil
+}
+
+// awaitPass repeats the suite without a fault until it has passed, for some time and at least a few times.
+func (c *course) awaitPass(ctx context.Context, within time.Duration) bool {
+	deadline := time.Now().Add(within)
+	for tries := 0; !c.Recorder.hasPassed(); tries++ {
+		isOver := tries >= suite.DecidingFailures && time.Now().After(deadline)
+		if isOver || sleep.For(ctx, time.Duration(min(tries, 4))*recoveryPause) != nil {
+			return false
+		}
+		c.runCalmly(ctx, attempt.Recovery)
+	}
+	return true
+}
+
+func (c *course) runCalmly(ctx context.Context, role attempt.Role) {
+	c.record.Runs = append(c.record.Runs, c.runSuite(ctx, role))
+	c.awaitJobs(ctx, usualTail)
+}
+
+func (c *course) runSuite(ctx context.Context, role attempt.Role) attempt.Run {
+	afterPass := c.Recorder.hasPassed()
+	x := c.Commands.RunSuiteOnce(ctx)
+	return attempt.Run{Role: role, Execution: x.Number, Try: x.Seen, Passed: x.Outcome == runfolder.Succeeded, AfterPass: afterPass}
+}
+
+// awaitJobs waits until the background work of the last run is done.
+func (c *course) awaitJobs(ctx context.Context, within time.Duration) {
+	await(ctx, within, c.areJobsDone)
+}
+
+func (c *course) areJobsDone() bool {
+	return c.Recorder.holds(func(t *attempt.Traffic) bool { return len(c.baseline.Missing(t)) == 0 })
+}
+
+// await waits for a condition, and looks less often as time passes.
+func await(ctx context.Context, within time.Duration, holds func() bool) {
+	for began := time.Now(); time.Since(began) < within && !holds(); {
+		if sleep.For(ctx, max(lookPause, time.Since(began)/10)) != nil {
+			return
+		}
+	}
+}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 )
 
@@ -116,31 +115,11 @@ func (h *Hunt) endOfOvertime() time.Time {
 	return time.Now().Add(h.o.For - h.elapsed()).Add(overtime)
 }
 
-// beginningFor returns when the allowance for a round of the checklist begins that has just gone wrong. A part of an earlier round shares
-// the allowance of that one. Rounds that outlast the search share one too, but the first finding of a hunt gets its whole time.
-// The caller holds mu.
-func (h *Hunt) beginningFor(items []checklist.Item) time.Time {
-	isFirst := len(h.failures) == 0
-	for _, s := range h.list.suspicions {
-		if s.run != nil && has(s.items, items[0]) {
-			return s.since
-		}
-		isFirst = isFirst && s.run == nil
+// endOfHalving returns when a run is cancelled that tries a half of a round which has failed at some time; zero: never. That round counts
+// without it. The caller holds mu.
+func (h *Hunt) endOfHalving(since time.Time) time.Time {
+	if h.o.ShrinkFor == 0 || since.IsZero() {
+		return time.Time{}
 	}
-	end := h.endOfOvertime()
-	if isFirst || time.Now().Before(end) {
-		return time.Now()
-	}
-	return end
-}
-
-// endOfNarrowing returns when a run is cancelled that begins with a part of a failed round; zero: never. That round counts without it.
-// The caller holds mu.
-func (h *Hunt) endOfNarrowing(part []checklist.Item) time.Time {
-	for _, s := range h.list.suspicions {
-		if h.o.ShrinkFor > 0 && s.run != nil && has(s.items, part[0]) {
-			return slices.MaxFunc([]time.Time{h.endOfOvertime(), s.since.Add(h.o.ShrinkFor)}, time.Time.Compare)
-		}
-	}
-	return time.Time{}
+	return slices.MaxFunc([]time.Time{h.endOfOvertime(), since.Add(h.o.ShrinkFor)}, time.Time.Compare)
 }

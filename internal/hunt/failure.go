@@ -61,7 +61,7 @@ func (h *Hunt) noteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.R
 		return nil
 	}
 	f := huntfolder.Failure{Cause: s.Cause, Broad: s.Broad, Former: s.Former, Key: s.Key, Summary: s.Summary, Run: run.Number, At: run.At}
-	f.Sightings = sightingsOf(all)
+	f.Sightings = trial.SightingsOf(all)
 	if f.Found, err = h.keep(&f, found, shrink.Result{Plan: p, Example: h.outcomeOf(result, f, dir), Failed: 1, Tried: 1}); err != nil {
 		return err
 	}

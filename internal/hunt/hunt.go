@@ -61,11 +61,10 @@ type Options struct {
 	// NotStarted is called with the whole cause if the first run does not start. It may be nil.
 	NotStarted func(cause string)
 
-	// These are about the checklist, and may be nil. Listed is called when it is made, Suspected when a round of some faults has gone
-	// wrong, and Settled with each fault that has a warning or a doubt.
+	// These are about the checklist, and may be nil. Listed is called when it is made, and Suspected when some faults are tried again
+	// for a failure or a warning.
 	Listed    func(Listed)
 	Suspected func(faults int, symptom string)
-	Settled   func(checklist.Entry)
 	// Judged is called with the entries of one place and subject, once each of them has its outcome.
 	Judged func(row []checklist.Entry)
 }
@@ -143,7 +142,7 @@ func New(o Options) (*Hunt, error) {
 	h.system = o.Drawer.System
 	h.accepted = m.Accepted
 	h.hasRounds = o.Strategy != Fixed && o.Drawer.HasRounds()
-	h.starts = starts{busy: o.Busy, lookPause: 500 * time.Millisecond}
+	h.starts = starts{busy: o.Busy, isUrgent: h.hasSuspect, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
 	if err != nil {
 		return nil, err
@@ -155,8 +154,7 @@ func New(o Options) (*Hunt, error) {
 		}
 		h.knowledge.recall(r)
 	}
-	h.list, err = newListing(o)
-	if err != nil {
+	if err := h.openList(); err != nil {
 		return nil, err
 	}
 	if o.OnlyList {
@@ -194,7 +192,7 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, h.endNarrowing(), os.RemoveAll(work)) }()
-	for err == nil && ctx.Err() == nil {
+	for isClosed := false; err == nil && ctx.Err() == nil; {
 		if i, isControl := h.nextWork(); isControl {
 			err = h.control(ctx, i)
 		} else if i >= 0 {
@@ -203,7 +201,8 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 			err = h.shrinkUnexplained(ctx)
 		} else if h.mayBeginRun() {
 			err = h.search(ctx)
-		} else if h.list != nil && len(h.list.suspicions) > 0 { // no run is under way
+		} else if !isClosed { // no run is under way, and this can add a failure
+			isClosed = true
 			err = h.endNarrowing()
 		} else {
 			break
@@ -219,7 +218,10 @@ func (h *Hunt) turns(ctx context.Context) (err error) {
 func (h *Hunt) endNarrowing() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return errors.Join(h.closeSuspicions(true), h.saveList())
+	if !h.list.isMade() {
+		return nil
+	}
+	return errors.Join(h.list.driver.Close(), h.saveList())
 }
 
 // nextWork returns the index of the first failure that waits for control runs or shrinking, or -1, and which of them comes next.

@@ -43,13 +43,6 @@ func (h *Hunt) doubtsIn(result runfolder.Result) (all []trial.Symptom) {
 	return all
 }
 
-func sightingsOf(symptoms []trial.Symptom) (all []known.Sighting) {
-	for _, s := range symptoms {
-		all = append(all, s.Sightings...)
-	}
-	return all
-}
-
 // narrowSightings keeps only the faults that the shrinking has left, so that the proposed entry names one that is to blame.
 func (h *Hunt) narrowSightings(f *huntfolder.Failure, left []check.Fault) {
 	names := known.FaultNames(h.system, left, 0)
@@ -67,7 +60,7 @@ func (h *Hunt) narrowSightings(f *huntfolder.Failure, left []check.Fault) {
 func (h *Hunt) outcomeOfKnown(ran trial.Case, first trial.Symptom) checklist.Outcome {
 	result := ran.Result
 	o := checklist.Outcome{Standing: checklist.Known, Text: first.Summary}
-	o.Sightings = sightingsOf(slices.Concat(h.failuresIn(result), h.doubtsIn(result)))
+	o.Sightings = trial.SightingsOf(slices.Concat(h.failuresIn(result), h.doubtsIn(result)))
 	gap := ""
 	commands, _ := (&runfolder.Folder{Dir: ran.Spec.Dir}).Commands() // the judge has read them
 	if err := trial.MissedFinalCheck(commands); err != nil {
@@ -90,15 +83,4 @@ func (h *Hunt) outcomeOfKnown(ran trial.Case, first trial.Symptom) checklist.Out
 		o.Text = phrase.Cut("beside a known finding: "+gap, maxSummary)
 	}
 	return o
-}
-
-// settleKnown gives an item its outcome after a run with only known symptoms. It leaves out no similar fault: nobody is going to fix
-// this bug and run the list again, so a new bug there would stay hidden. The caller holds mu.
-func (h *Hunt) settleKnown(i checklist.Item, o checklist.Outcome, dir string) error {
-	settle := func(i checklist.Item, o checklist.Outcome) { h.list.board.Settle(o, i) }
-	if o.Standing == checklist.Known {
-		settle(i, o)
-		return nil
-	}
-	return h.keepFor(i, o, dir, settle)
 }

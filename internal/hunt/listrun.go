@@ -1,21 +1,19 @@
 package hunt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"os"
 	"path/filepath"
-	"slices"
-	"sync"
 	"time"
 
-	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/hunt/listdriver"
+	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -25,48 +23,49 @@ import (
 // surveyTime is how long the load runs until the list is made. A suite has passed twice before that.
 const surveyTime = 4 * time.Second
 
-// listRun is a run that tries rounds of the checklist. The hunt's lock guards it.
+// listRun carries out one copy of the checklist's driver. The hunt's lock guards it.
 type listRun struct {
 	course
-	rounds   []*checklist.Round
-	isSurvey bool
-	end      time.Time // when it is cancelled; zero: never
-	err      error     // of the hunt's own files, between two rounds
+	copy *listdriver.Copy // nil while it surveys the system
+	end  time.Time        // when it is cancelled; zero: never
+	err  error            // of the hunt's own files, between two steps
 }
 
-// beginListRun takes the first round of a run; nil if there is none. The caller holds mu.
-func (h *Hunt) beginListRun(place *turn) (*listRun, error) {
-	l := h.list
+// beginListRun returns nil if there is nothing to do. The caller holds mu.
+func (h *Hunt) beginListRun(place *turn) (_ *listRun, err error) {
 	if !h.hasListWork() {
 		return nil, nil
 	}
-	r := &listRun{isSurvey: l.board == nil}
-	steps := checklist.Calm(surveyTime)
-	if system.HasSuite(h.o.Drawer.System) && h.o.Drawer.System.TestsFolder() == "" {
-		steps = checklist.Calm(surveyTime / 4)
-	}
-	if r.isSurvey {
+	r := &listRun{course: course{hunt: h, turn: place}}
+	if l := h.list; l.driver == nil {
 		l.isSurveyed = true
 		l.surveys++
+		r.plan, err = h.o.Drawer.Around(surveySteps(h.system))
 	} else {
-		r.rounds = append(r.rounds, l.board.Next(h.demand(0, false)))
-		steps = r.rounds[0].Steps
-		r.end = h.endOfNarrowing(r.rounds[0].Items)
+		r.copy, err = l.driver.Begin(h.terms())
+		if r.copy == nil { // the time has just run out
+			return nil, err
+		}
+		r.plan = r.copy.Plan()
+		r.end = h.endOfHalving(r.copy.SearchBegan())
 	}
 	m := h.o.Folder.Manifest
 	h.number += m.Shards
 	h.progress.UnderWay++
-	p, err := h.o.Drawer.Around(steps)
-	if err == nil && !r.isSurvey && r.rounds[0].Items[0].NeedsOneClient {
-		p.Load.Clients = 1
-	}
 	// All runs have the same seed, so that they choose the same test commands.
-	r.course = course{hunt: h, plan: p, turn: place, run: &huntfolder.Run{Number: h.number, Seed: seedOf(m.Seed, 1), Identified: len(m.Files) > 0}}
+	r.run = &huntfolder.Run{Number: h.number, Seed: seedOf(m.Seed, 1), Identified: len(m.Files) > 0}
 	return r, err
 }
 
+func surveySteps(sys *system.System) []plan.Step {
+	if system.HasSuite(sys) && sys.TestsFolder() == "" {
+		return append(checklist.Calm(surveyTime/4), checklist.Rest())
+	}
+	return checklist.Calm(surveyTime)
+}
+
 // runListed makes one run for the list, if there is still something to do.
-func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
+func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	h.mu.Lock()
 	r, err := h.beginListRun(place)
 	h.mu.Unlock()
@@ -74,136 +73,118 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) (err error) {
 		place.end()
 		return err
 	}
-	dir := filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(r.run.Number))
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	report, done := h.follow(fmt.Sprint("run ", r.run.Number))
 	defer done()
 	ctx, cancel := until(ctx, r.end, errNoTimeToNarrow)
 	defer cancel()
-	began := time.Now()
-	var counting sync.WaitGroup
-	running, stopCounting := context.WithCancel(ctx)
-	counting.Go(func() { r.countMade(running, dir) })
-	ran, err := r.carryOut(ctx, dir, report, r.nextRound)
-	stopCounting()
-	counting.Wait()
-	isWhole := err == nil && r.err == nil && !trial.IsCutOff(ran.Result)
-	var source checklist.Source
-	if isWhole {
-		source, err = h.survey(&runfolder.Folder{Dir: dir})
+	s := trial.Spec{Dir: filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(r.run.Number)), Progress: report, Stepwise: true}
+	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
+	if r.copy == nil || !r.copy.IsAlone() {
+		s.Decided = judge.FailedBesideAttempts
 	}
+	began := time.Now()
+	ran, err := r.carryOut(ctx, s)
 	h.mu.Lock()
 	h.noteLength(ran, place, time.Since(began))
 	h.progress.UnderWay--
-	h.list.isSurveyed = h.list.isSurveyed && !r.isSurvey
-	if isWhole && err == nil {
-		defer h.mu.Unlock()
-		return errors.Join(r.conclude(ran, source), h.closeSuspicions(false), h.saveList())
-	}
-	for _, round := range r.rounds {
-		h.list.board.Release(round.Items...)
-	}
 	h.mu.Unlock()
+	isCutOff := trial.IsCutOff(ran.Result) || (ctx.Err() != nil && s.Decided != nil)
+	if err == nil && r.err == nil && !isCutOff {
+		return r.conclude(ran)
+	}
+	err = errors.Join(err, r.err)
+	r.abandon()
 	if why := whyStopped(ctx); errors.Is(why, errStop) {
-		return h.noteStopped(*r.run, ran.Result, dir, why)
+		err = h.noteStopped(*r.run, ran.Result, s.Dir, why)
 	} else if why != nil {
-		return nil
+		err = nil
 	}
-	return errors.Join(err, r.err)
+	return errors.Join(err, os.RemoveAll(s.Dir))
 }
 
-// countMade keeps the progress up to date within a round, which takes minutes with a long suite.
-func (r *listRun) countMade(ctx context.Context, dir string) {
-	const pause = 10 * time.Second
-	for sleep.For(ctx, pause) == nil {
-		folder, err := runfolder.Open(dir)
-		if err != nil { // the run has not made it yet
-			continue
-		}
-		past, _ := folder.Course() // the end of the round reports the error
-		r.hunt.mu.Lock()
-		r.noteMade(past.Faults)
-		r.hunt.mu.Unlock()
+func (r *listRun) abandon() {
+	r.hunt.mu.Lock()
+	defer r.hunt.mu.Unlock()
+	if r.copy == nil {
+		r.hunt.list.isSurveyed = false
+	} else {
+		r.copy.Abandon()
 	}
 }
 
-// noteMade takes the faults of the run so far. The caller holds mu.
-func (r *listRun) noteMade(faults []check.Fault) {
-	for _, round := range r.rounds {
-		hit, _ := made(round, faults, math.MaxInt64)
-		r.hunt.list.board.NoteMade(hit...)
+// conclude gives the driver a run that has ended.
+func (r *listRun) conclude(ran trial.Case) error {
+	h, folder := r.hunt, &runfolder.Folder{Dir: ran.Spec.Dir}
+	look, err := h.lookAt(folder, true)
+	if err != nil {
+		r.abandon()
+		return err
 	}
+	look.Result = ran.Result
+	look.Faults = ran.Result.Faults
+	ended := &endedRun{course: &r.course, ran: ran}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	r.run.At = h.elapsed().Seconds()
+	if r.copy == nil {
+		h.list.isSurveyed = false
+		h.list.isMoot = ran.Result.Verdict == check.Fail && !trial.FailedToStart(ran.Result)
+		return ended.Record(ran.Result, nil)
+	}
+	return errors.Join(r.copy.End(ended, look, h.terms().Timing), h.saveList())
 }
 
-// nextRound is called after the survey, and after each round that has ended well. It returns the plan with one more, or nil.
-func (r *listRun) nextRound(folder *runfolder.Folder) *plan.Plan {
+// lookAt reads a run for the driver, apart from its faults and its result.
+func (h *Hunt) lookAt(folder *runfolder.Folder, withRequests bool) (look listdriver.Look, err error) {
+	commands, err := folder.Commands()
+	look.Attempts = judge.Attempts(commands)
+	look.HasAllChecks = h.system.Has(system.NoLoad) || checksEachRound(commands)
+	if withRequests && err == nil {
+		look.Source, err = h.survey(folder, commands)
+	}
+	return look, err
+}
+
+// nextSteps is called whenever the run has carried out its plan: see [runner.Options.Stepwise].
+func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan.Plan {
 	h := r.hunt
-	reached, past, took, err := r.endRound(folder)
-	commands, commandsErr := folder.Commands()
-	var source checklist.Source
-	var surveyErr error
-	if len(r.rounds) == 0 {
-		source, surveyErr = h.survey(folder)
+	isChecking := r.copy != nil && r.copy.IsChecking()
+	reached, faults, took, roundErr := r.endRound(folder)
+	look, lookErr := h.lookAt(folder, isChecking || r.copy == nil)
+	look.Faults = faults
+	var judgeErr error
+	if isChecking {
+		look.Result, judgeErr = h.o.Trials.AtCheckpoint(ctx, folder)
 	}
 	mayGoOn := h.mayGoOn()
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	r.err = errors.Join(err, commandsErr, surveyErr)
+	if ctx.Err() != nil {
+		return nil
+	}
+	r.err = errors.Join(roundErr, lookErr, judgeErr)
 	if r.err != nil {
 		return nil
 	}
-	r.noteRound(reached, past, took)
-	r.noteMade(past)
-	if len(r.rounds) == 0 {
-		h.list.learnStarts(folder, r.turn.length())
-		h.list.hasOneRound = h.o.Drawer.System.Has(system.Clients) || h.o.Drawer.System.Tests.Destructive
-		r.err = h.makeList(source)
-		mayGoOn = true // a run without any fault would prove nothing
-	} else if !h.o.Drawer.System.Has(system.NoLoad) && (h.o.Drawer.System.Has(system.Clients) || !checksEachRound(commands)) {
-		h.list.hasOneRound = true
+	r.noteRound(reached, faults, took)
+	h.list.learnStarts(folder, r.turn.length())
+	terms := h.terms()
+	terms.IsLate = h.elapsed() >= h.o.For
+	if r.copy == nil {
+		r.err = h.makeList(look.Source)
+		r.copy = h.list.driver.Adopt(r.plan)
+		terms.IsLate = false // a run without any fault would prove nothing
+	} else if !mayGoOn || terms.IsLate { // suspects then need a run that their allowance ends
 		return nil
 	}
-	if !mayGoOn || r.err != nil || r.isOver() {
+	grown, err := r.copy.Continue(look, terms)
+	r.plan = cmp.Or(grown, r.plan)
+	if isChecking {
+		err = errors.Join(err, h.saveList())
+	}
+	r.err = errors.Join(r.err, err)
+	if r.err != nil {
 		return nil
 	}
-	r.handBackMissed(past)
-	d := h.demand(len(r.rounds), true)
-	d.OnlySuspects = len(r.rounds) > 0 && (!r.endsInTime(took) || h.hasFirstFailure())
-	round := h.list.board.Next(d)
-	if round == nil {
-		return nil
-	}
-	r.rounds = append(r.rounds, round)
-	r.plan, r.err = draw.WithRound(r.plan, round.Steps).Checked()
-	return r.plan
-}
-
-// handBackMissed lets the next round try the faults again that have met nothing in the last, for the first time. The caller holds mu.
-func (r *listRun) handBackMissed(faults []check.Fault) {
-	if len(r.rounds) == 0 {
-		return
-	}
-	last := r.rounds[len(r.rounds)-1]
-	hit, missed := made(last, faults, math.MaxInt64)
-	if len(hit) == 0 { // another round would hardly do better
-		return
-	}
-	for _, i := range missed {
-		if !i.IsOptional && r.hunt.list.board.RetryOnce(i) {
-			last.Items = slices.DeleteFunc(last.Items, func(other checklist.Item) bool { return other.Name() == i.Name() })
-		}
-	}
-}
-
-// isOver reports whether the run should get no further round. Its faults are judged only at its end. The caller holds mu.
-func (r *listRun) isOver() bool {
-	if len(r.rounds) == 0 {
-		return false
-	}
-	last := r.rounds[len(r.rounds)-1]
-	isOld := r.turn.sinceStarted() > roundsPerStart*r.turn.length()
-	beginsCalibration := r.isSurvey && r.hunt.overlapsWaits() && system.HasSuite(r.hunt.o.Drawer.System) // it then runs beside the other rounds
-	needsOwnVerdict := last.IsAlone || beginsCalibration || (last.IsSuspect && r.hunt.list.showsLate)
-	isUnbounded := r.end.IsZero() && r.hunt.elapsed() >= r.hunt.o.For // suspects then need a run that their allowance ends
-	return isOld || isUnbounded || needsOwnVerdict || slices.ContainsFunc(last.Items, func(i checklist.Item) bool { return i.Kind.EndsRun() || i.NeedsOneClient })
+	return grown
 }

@@ -17,7 +17,9 @@ func (h *Hunt) leaveOutDisks(err error) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.o.Drawer.NoDisks = need
-	h.list.leaveOut(checklist.Power, need.Error())
+	if h.list.isMade() {
+		h.list.driver.GiveUp(checklist.Power, need.Error()+"; --faults=-power leaves it out")
+	}
 	kinds, unavailable := h.o.Drawer.Faults()
 	if len(kinds) == 0 {
 		return need

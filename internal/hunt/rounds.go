@@ -33,14 +33,17 @@ type course struct {
 	isOutOfTime bool // the repeats of its doubts have not ended
 }
 
-// carryOut makes a run, with rounds if the system has them.
-func (c *course) carryOut(ctx context.Context, dir string, report func(stage.Progress), nextRound func(*runfolder.Folder) *plan.Plan) (trial.Case, error) {
-	h := c.hunt
+// carryOut completes a spec, and makes its run. That has rounds only if the system has them.
+func (c *course) carryOut(ctx context.Context, s trial.Spec) (trial.Case, error) {
+	h, report := c.hunt, s.Progress
 	defer c.turn.end()
 	c.roundBegan = time.Now()
-	s := trial.Spec{Plan: c.plan, Dir: dir, Seed: c.run.Seed, Progress: report, IsOneOfMany: h.goesToEnd()}
-	if h.hasRounds {
-		s.NextRound = nextRound
+	s.Plan = c.plan
+	s.Seed = c.run.Seed
+	s.IsOneOfMany = h.o.OnlyList && !h.o.First
+	if !h.hasRounds {
+		s.NextRound = nil
+	} else {
 		s.Progress = func(now stage.Progress) {
 			if !slices.Contains([]string{"", "start", "judge"}, now.Phase) {
 				c.turn.started()

@@ -33,7 +33,7 @@ func (h *Hunt) runNext(ctx context.Context, place *turn) (err error) {
 	defer done()
 	began := time.Now()
 	c := &course{hunt: h, run: &run, plan: p, turn: place}
-	ran, err := c.carryOut(ctx, dir, report, c.nextRound)
+	ran, err := c.carryOut(ctx, trial.Spec{Dir: dir, Progress: report, NextRound: c.nextRound})
 	h.mu.Lock()
 	h.noteLength(ran, place, time.Since(began))
 	run.Survived = h.survivedBefore(ran.Spec.Plan, ran.Result)

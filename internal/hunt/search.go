@@ -102,7 +102,7 @@ func (h *Hunt) makeRoomForFinding(ctx context.Context, stop context.CancelCauseF
 	mustPause := h.mustPause()
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.endsWithFailure() && h.elapsed() < h.o.For {
+	if h.endsWithFailure() && (h.o.OnlyList || h.elapsed() < h.o.For) {
 		stop(nil)
 	}
 	if !mustPause {

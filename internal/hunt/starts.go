@@ -31,6 +31,8 @@ const mostSlowdown = 2
 type starts struct {
 	// busy returns for how long all processors have worked so far; nil: that is not known.
 	busy func() time.Duration
+	// isUrgent reports whether the next run must not wait until the processors are idle. It may be nil.
+	isUrgent func() bool
 	// lookPause is the time over which the use of the processors is seen.
 	lookPause time.Duration
 
@@ -83,7 +85,8 @@ func (s *starts) notePass(pass time.Duration) {
 // another run begins only when the processors have room for it, and "left" has time for its rounds.
 func (s *starts) await(ctx context.Context, goesOn func() bool, left func() time.Duration) *turn {
 	for idleLooks := 0; goesOn(); {
-		if t := s.take(idleLooks >= roomyLooks, left()); t != nil {
+		isUrgent := s.isUrgent != nil && s.isUrgent()
+		if t := s.take(isUrgent || idleLooks >= roomyLooks, left()); t != nil {
 			return t
 		}
 		before, began := s.busySoFar(), time.Now()

@@ -48,6 +48,19 @@ func TextOf(a attempt.Judged) string {
 	return phrase.Cut(saidIn(a), longestQuote) + "; " + a.Why
 }
 
+// FindingOf returns that of an attempt that fails, as far as it tells one failure from another.
+func FindingOf(a attempt.Judged) check.Finding {
+	command := runfolder.SuiteCommand(runfolder.ParallelDriver).String()
+	f := check.Finding{Check: plan.FindCommand, Kind: check.KindCommand, Place: check.Place{Code: command}, Said: saidIn(a), Summary: TextOf(a)}
+	for _, failure := range a.Failures {
+		f.Gists = withGists(f.Gists, failure.Gist())
+	}
+	if former := a.Run.Try.Former; former != nil {
+		f.FormerGist = former.Gist()
+	}
+	return f
+}
+
 func saidIn(a attempt.Judged) string {
 	if len(a.Failures) == 0 {
 		return "the suite did not end"

@@ -37,6 +37,14 @@ func (s Symptom) After(sys *system.System, faults []check.Fault) Symptom {
 	return s
 }
 
+// SightingsOf returns those of some symptoms.
+func SightingsOf(symptoms []Symptom) (all []known.Sighting) {
+	for _, s := range symptoms {
+		all = append(all, s.Sightings...)
+	}
+	return all
+}
+
 // hasFailedAnew is like [judge.Failed], but lets a run go on after a known failure, because its last checks may find a new one.
 func (r *Processes) hasFailedAnew(ctx context.Context, folder *runfolder.Folder) bool {
 	result, err := judge.SoFar(ctx, folder)

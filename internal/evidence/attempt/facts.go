@@ -95,10 +95,9 @@ func (b *Baseline) evidence(t *Traffic, hit request.Hit, struck *Call) (e Eviden
 		e.IsWrite = t.work[at].Writes
 		e.Done, e.Usual = b.timesDone(t, t.work[at], struck)
 	}
-	e.IsMasked = e.Usual == 0 || e.Done != e.Usual || b.hasOtherEffects(t)
-	if at >= 0 && !hit.Then.Breaks() && !hit.Then.Kills() && hit.GaveUp == 0 && e.Usual == 0 { // its caller has only waited
-		e.IsMasked = b.hasOtherEffects(t)
-	}
+	hasOnlyWaited := !hit.Then.Breaks() && !hit.Then.Kills() && hit.GaveUp == 0
+	mayDiffer := e.Usual == 0 && !hasOnlyWaited && (e.IsWrite || hit.Call != request.NoCall)
+	e.IsMasked = mayDiffer || e.Done != e.Usual || b.hasOtherEffects(t)
 	if struck != nil {
 		e.Call = struck.Name
 		e.Answer = struck.Answer

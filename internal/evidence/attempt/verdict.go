@@ -1,9 +1,12 @@
 package attempt
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 )
@@ -41,6 +44,28 @@ type Verdict struct {
 type Judged struct {
 	Record
 	Verdict
+}
+
+// OfTests says what the tests have made of the fault; "" if none has noticed it.
+func (v Verdict) OfTests() string {
+	const longest = 200
+	if v.Outcome == Unnoticed || v.Outcome == Missed {
+		return ""
+	}
+	if len(v.Failures) == 0 {
+		return "the suite did not end"
+	}
+	tests := cmp.Or(v.Failures[0].Test, "the suite")
+	if more := len(v.Failures) - 1; more > 0 {
+		tests += fmt.Sprintf(" and %d more", more)
+	}
+	switch v.Outcome {
+	case Reported:
+		return tests + " got an error"
+	case Late:
+		return tests + " gave up waiting"
+	}
+	return phrase.Cut(v.Failures[0].String(), longest)
 }
 
 func (v Verdict) is(o Outcome, why string) Verdict {

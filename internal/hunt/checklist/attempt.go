@@ -1,17 +1,24 @@
 package checklist
 
-import "whitewater/internal/evidence/attempt"
+import (
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/network/request/trap"
+)
 
 // Site is a request together with the call of the suite that causes it.
 type Site struct {
 	Request string `json:"request,omitempty"` // "": the fault is at no request
 	Call    string `json:"call,omitempty"`    // "": any; "none": only background work
 	Times   int    `json:"times,omitempty"`   // in one run of the suite
+	Finds   bool   `json:"finds,omitempty"`   // see [Item]
 	// IsSpare means that it is tried only if the service has masked the fault at another site, or has timed out there.
 	IsSpare bool `json:"spare,omitempty"`
 	// IsSample means that tests run at the same time there, and that their requests cannot be told apart.
 	IsSample bool `json:"sample,omitempty"`
 }
+
+// IsInCall reports whether the site has a call.
+func (s Site) IsInCall() bool { return s.Call != "" && s.Call != trap.Background }
 
 // Attempt is one fault at one occurrence of a site, and what has become of it.
 type Attempt struct {

@@ -24,8 +24,13 @@ func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
 		if u.effects == 0 || u.inStart || isListed[one] {
 			continue
 		}
-		if trigger := triggerOf(u, faults); trigger != nil {
-			l.add(Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: l.lasting(*trigger), IsOptional: true})
+		trigger := triggerOf(u, faults)
+		if trigger == nil {
+			continue
+		}
+		i := Item{Kind: FollowUp, Fault: "not done, after a fault", Aim: one.aim(request.Lose), After: l.lasting(trigger.Aim), IsOptional: true}
+		if l.add(i) && len(s.Survey.runs) > 0 {
+			l.items[len(l.items)-1].Sites[0].Call = trigger.CallName
 		}
 	}
 	return l.items
@@ -43,7 +48,7 @@ func (l *lister) lasting(trigger request.Aim) *request.Aim {
 }
 
 // triggerOf returns the fault that has brought a request out; nil if none has. Without a common identifier, the request must never have come unprompted.
-func triggerOf(u *usage, faults []check.Fault) *request.Aim {
+func triggerOf(u *usage, faults []check.Fault) *request.Hit {
 	hasIdentifier := slices.ContainsFunc(u.causes, func(c cause) bool { return c.sharesIdentifier })
 	for _, c := range u.causes {
 		if c.sharesIdentifier != hasIdentifier || (!hasIdentifier && u.unprompted > 0) {
@@ -51,7 +56,7 @@ func triggerOf(u *usage, faults []check.Fault) *request.Aim {
 		}
 		for _, f := range slices.Backward(faults) {
 			if hit := f.Request; hit != nil && routeOf(hit.Aim) == c.route && hit.Then.Breaks() && !hit.FirstStart && f.From <= c.at {
-				return &hit.Aim
+				return hit
 			}
 		}
 	}

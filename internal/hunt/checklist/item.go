@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"whitewater/internal/network/request"
-	"whitewater/internal/plan/selector"
 	"whitewater/internal/trial/known"
 )
 
@@ -19,15 +18,14 @@ type Item struct {
 	Service string `json:"service,omitempty"` // that is ended or paused
 	Away    string `json:"away,omitempty"`    // the service that it cannot reach while it starts
 
-	Aim     request.Aim  `json:"aim,omitzero"`
-	Finds   bool         `json:"finds,omitempty"`    // the request sometimes finds nothing, and the fault waits for one that finds something
-	Nth     int          `json:"nth,omitempty"`      // of the requests of that name in a first start
-	Tries   int          `json:"tries,omitempty"`    // so many requests are hit, because the outcome depends on a race; 0 is like 1
-	After   *request.Aim `json:"after,omitempty"`    // the fault that brings the request out
-	PerPass int          `json:"per_pass,omitempty"` // about how often a pass of the suite causes the request; 0: there is no suite
+	Aim   request.Aim  `json:"aim,omitzero"`
+	Finds bool         `json:"finds,omitempty"` // the request sometimes finds nothing, and the fault waits for one that finds something
+	Nth   int          `json:"nth,omitempty"`   // of the requests of that name in a first start
+	Tries int          `json:"tries,omitempty"` // so many requests are hit, because the outcome depends on a race; 0 is like 1
+	After *request.Aim `json:"after,omitempty"` // the fault that brings the request out
 
-	// IsSpread means that it hits several tests: see [Board.Spread].
-	IsSpread bool `json:"spread,omitempty"`
+	Sites []Site `json:"sites,omitempty"` // see [Item.IsAttempt]
+
 	// IsOptional means that the system may never give it a chance. It is then not applicable.
 	IsOptional bool `json:"optional,omitempty"`
 	// NeedsOneClient means that it aims at a retry. Beside other drivers, that would find one of their connections in the pool.
@@ -65,17 +63,22 @@ func (i Item) String() string {
 	return i.Aim.String()
 }
 
-// needsNewSystem reports whether the item must be in the first round of a run. What goes wrong after one that only warns could otherwise
+// NeedsNewSystem reports whether the item must be in the first round of a run. What goes wrong after one that only warns could otherwise
 // count against an earlier round.
-func (i Item) needsNewSystem() bool {
+func (i Item) NeedsNewSystem() bool {
 	return i.Kind.needsNewSystem() || i.NeedsOneClient || i.OnlyWarns
+}
+
+// EndsRun reports whether its fault, its instrument or its load would outlast its round, so that no other should follow.
+func (i Item) EndsRun() bool {
+	return i.Kind.HasInstrument() || i.Kind == Forgotten || i.NeedsOneClient
 }
 
 // rules returns how many entries the item has in a list of requests.
 func (i Item) rules() int { return max(1, i.Tries) }
 
-// repeats reports whether an item leaves the two sides of a request as another does, so that it would show the same bug.
-func (i Item) repeats(other Item) bool {
+// Repeats reports whether an item leaves the two sides of a request as another does, so that it would show the same bug.
+func (i Item) Repeats(other Item) bool {
 	class := func(i Item) string {
 		switch then := i.Aim.Then; {
 		case i.Kind.is(NotDone, OnLink, Series) && then.Fails():
@@ -120,6 +123,7 @@ type Outcome struct {
 	Standing Standing `json:"standing,omitempty"`
 	Text     string   `json:"text,omitempty"`     // the symptom, or the reason and its remedy
 	Cause    string   `json:"cause,omitempty"`    // of the hunt's failure that it has shown, or would repeat
+	Bug      string   `json:"bug,omitempty"`      // equal for the faults that have shown the same failure
 	Folder   string   `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
 	Command  string   `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
 	Scenario string   `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run
@@ -135,10 +139,4 @@ type Entry struct {
 	Attempts []Attempt `json:"attempts,omitempty"` // those that are judged; only a suite has them
 	// Skipped counts the further occurrences at which a masked fault was not repeated, because of a limit.
 	Skipped int `json:"skipped,omitempty"`
-}
-
-// MayShowInAnotherTest reports whether it loses an effect of a service, or its reply, in only one of the tests that cause that effect.
-func (i Item) MayShowInAnotherTest() bool {
-	losesEffect := i.Kind.is(LostReply, NotDone) && i.Aim.Then.Is(request.LoseReply, request.Lose)
-	return losesEffect && i.Aim.From != selector.Clients && i.PerPass > 1 && !i.IsSpread
 }

@@ -37,24 +37,10 @@ func (k Kind) priority() int {
 	}, k)
 }
 
-// position is the order of the steps in a round. Restarts come first, because they would mend what other faults have broken in a process.
-func (k Kind) position() int {
-	return slices.Index([]Kind{
-		Migration, Crash, Kill, Restart, Power, StartAlone, FollowUp, Paused, Held, LostReply, NotDone, OnLink, Series, Late, LateLogin, Idle,
-		Dead, LongPause, Forgotten,
-	}, k)
-}
-
 func (k Kind) is(some ...Kind) bool { return slices.Contains(some, k) }
 
 // restarts reports whether the fault ends a process of its service, after the first start.
 func (k Kind) restarts() bool { return k.is(Crash, Kill, Restart, Power, StartAlone) }
-
-// isQuick reports whether the fault is over within a second, and ends no process. Their positions follow each other.
-func (k Kind) isQuick() bool { return k.is(Held, LostReply, NotDone, OnLink) }
-
-// IsInstant reports whether the fault only breaks a connection or answers in its callee's place, and so keeps nobody waiting.
-func (k Kind) IsInstant() bool { return k.is(LostReply, NotDone, OnLink) }
 
 // needsNewSystem reports whether the fault is possible only in the first round of a run.
 func (k Kind) needsNewSystem() bool { return k.is(Migration, FollowUp) || k.HasInstrument() }
@@ -62,8 +48,5 @@ func (k Kind) needsNewSystem() bool { return k.is(Migration, FollowUp) || k.HasI
 // HasInstrument reports whether the fault needs the disk model or the tracer.
 func (k Kind) HasInstrument() bool { return k.is(Power, LongPause) }
 
-// EndsRun reports whether the fault outlasts its round, so that no other can follow.
-func (k Kind) EndsRun() bool { return k.is(LongPause, Forgotten) }
-
-// Hangs reports whether the fault leaves a caller waiting on a connection until its own timeout.
-func (k Kind) Hangs() bool { return k.is(Dead, Forgotten) }
+// IsSlow reports whether the fault costs far more than a run of the suite.
+func (k Kind) IsSlow() bool { return k.restarts() || k == Dead }

@@ -85,21 +85,15 @@ func List(s Source) (items []Item, rare []string) {
 	return l.items, rare
 }
 
-// Retargeted returns some items that have met nothing in a run. Any request can stand for its link, so the faults of links now aim at
-// one that was still made late in that run.
-func Retargeted(s Source, missed []Item) []Item {
-	if len(missed) == 0 {
-		return nil
-	}
+// Retargeted returns a fault of a link that has met nothing in a run. Any request can stand for its link, so it now aims at one that was
+// still made late in that run.
+func Retargeted(s Source, missed Item) Item {
 	s.Since = 0
 	latest, _ := List(s)
-	missed = slices.Clone(missed)
-	for n, i := range missed {
-		at := slices.IndexFunc(latest, func(other Item) bool { return other.Name() == i.Name() })
-		if i.Subject == OfConnections && at >= 0 {
-			missed[n] = latest[at]
-			missed[n].IsSpread = i.IsSpread
-		}
+	if at := slices.IndexFunc(latest, func(other Item) bool { return other.Name() == missed.Name() }); at >= 0 {
+		missed.Aim = latest[at].Aim
+		missed.After = latest[at].After
+		missed.Finds = latest[at].Finds
 	}
 	return missed
 }
@@ -120,15 +114,13 @@ func (l *lister) add(i Item) bool {
 	i.Subject = cmp.Or(i.Subject, one.name)
 	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
 		i.Finds = u.empty > 0 && i.Aim.Then.AtReply() && !i.Aim.Empty
-		if l.Passes > 0 {
-			i.PerPass = perPass(u.served, l.Passes)
-		}
 	}
 	if i.Aim.Then.Halts() {
 		i.Service = i.Aim.Then.Victim(one.from, one.to)
 	}
 	if !l.isListed[i.Name()] {
 		l.isListed[i.Name()] = true
+		i.Sites = l.sitesOf(i)
 		l.items = append(l.items, i)
 	}
 	return true
@@ -169,7 +161,11 @@ func (l *lister) addLink(on link) {
 // byFrequency sorts routes so that the most frequent is first. Counts of the same size are equal, so that chance seldom changes the order.
 func (l *lister) byFrequency(routes []route, count func(*usage) int) {
 	size := func(one route) (digits int) {
-		for n := count(l.Survey.routes[one]); n > 0; n /= 3 {
+		n := count(l.Survey.routes[one])
+		if len(l.Survey.runs) > 0 { // however many runs the survey has seen
+			n = l.Survey.timesInEachRun(one)
+		}
+		for ; n > 0; n /= 3 {
 			digits++
 		}
 		return digits
@@ -286,6 +282,7 @@ func (l *lister) addService(role system.Role) {
 		i.Subject = OfService
 		i.Service = role.Name
 		if l.Drawer.Has(needs) {
+			i.Sites = l.sitesOf(i)
 			l.items = append(l.items, i)
 		}
 	}
@@ -336,12 +333,4 @@ func (s *Survey) middleOfLoad() int64 {
 		}
 	}
 	return first + (last-first)/2
-}
-
-// perPass rounds up for a request that a pass makes several times. With one too few, no fault would reach the last test.
-func perPass(requests, passes int) int {
-	if nearest := (requests + passes/2) / passes; nearest < 2 {
-		return nearest
-	}
-	return (requests + passes - 1) / passes
 }

@@ -46,6 +46,7 @@ type usage struct {
 	inStart     bool    // it was also made during the start
 	namesNoData bool    // see [request.Purpose]
 
+	occurrences  []occurrence
 	transactions []*transaction // that end with this commit
 	inside       int            // the transactions that have had this write
 
@@ -93,6 +94,9 @@ type Survey struct {
 	greetings map[link]route       // the last request with which a connection begins
 	failures  map[string][]failure // the latest of each node
 	ofStart   map[string][]route   // the effects of each service's start, in order
+
+	runs  []Span           // see FollowCalls
+	calls map[int64]string // the names of their calls, by the time at which they were sent
 }
 
 // NewSurvey returns an empty survey. The function gives the service of a node.
@@ -121,6 +125,7 @@ func (s *Survey) Add(r request.Record) {
 	}
 	u.first = cmp.Or(u.first, r.Sent)
 	u.last = r.Sent
+	s.noteCall(one, u, r)
 	if r.Outcome == request.OK {
 		u.served++
 		s.noteCause(u, r)

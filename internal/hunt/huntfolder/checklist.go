@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"strings"
+	"time"
 
 	"whitewater/internal/hunt/checklist"
 )
@@ -19,6 +19,9 @@ type Checklist struct {
 	Rare    []string          `json:"rare,omitempty"` // the effects that the load caused too seldom to aim at them
 	// Pass is the seconds of one pass of the suite without faults; 0: there is no suite.
 	Pass float64 `json:"pass,omitempty"`
+	// Start is how long the system needs until the first fault, and Starts how long each service needs.
+	Start  time.Duration            `json:"start,omitempty"`
+	Starts map[string]time.Duration `json:"starts,omitempty"`
 	// OfOthers has the names of the faults that a shard has left to the others.
 	OfOthers []string `json:"of_others,omitempty"`
 	// Seconds is how long all calls have taken, with their control runs and repeats.
@@ -154,15 +157,4 @@ func (c *Checklist) withoutAttributed(all []WarningGroup) []WarningGroup {
 // SameWords reports whether two texts differ only in numbers and identifiers.
 func SameWords(a, b string) bool {
 	return value.ReplaceAllString(a, "0") == value.ReplaceAllString(b, "0")
-}
-
-// HasWords reports whether a text has some words, apart from their values. Single digits count: "0 == 1" is another bug than "2 == 1".
-func HasWords(text, words string) bool {
-	general := func(v string) string {
-		if len(v) == 1 {
-			return v
-		}
-		return "#"
-	}
-	return strings.Contains(value.ReplaceAllStringFunc(text, general), value.ReplaceAllStringFunc(words, general))
 }

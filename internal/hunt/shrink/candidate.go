@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 )
@@ -81,7 +82,7 @@ func Faults(p *plan.Plan) int { return faultsIn(p.Timeline) }
 func faultsIn(steps []plan.Step) (n int) {
 	plan.Walk(steps, func(st *plan.Step) {
 		if _, ok := st.Action.(stage.Fault); ok {
-			n += max(1, len(requestsOf(*st)))
+			n += max(1, len(fault.RequestsOf(st.Action)))
 		}
 	})
 	return n

@@ -19,21 +19,10 @@ type entry struct {
 	followUp bool   // the request has appeared only under other faults
 }
 
-// requestsOf returns the faults at requests that a step has.
-func requestsOf(st plan.Step) []fault.Request {
-	switch a := st.Action.(type) {
-	case *fault.Request:
-		return []fault.Request{*a}
-	case *fault.Requests:
-		return a.Each
-	}
-	return nil
-}
-
 // entries returns the faults of a candidate, or nil unless all are at requests.
 func (c candidate) entries() (all []*entry) {
 	for _, st := range slices.Concat(c.once, c.steps) {
-		each := requestsOf(st)
+		each := fault.RequestsOf(st.Action)
 		if _, isFault := st.Action.(stage.Fault); isFault && each == nil {
 			return nil
 		}
@@ -82,7 +71,7 @@ func (c candidate) having(entries []*entry, within time.Duration) candidate {
 			if len(each) == 1 {
 				st.Action = &each[0]
 			}
-			if len(each) > 0 || requestsOf(st) == nil {
+			if len(each) > 0 || fault.RequestsOf(st.Action) == nil {
 				kept = append(kept, st)
 			}
 		}

@@ -1,0 +1,78 @@
+package checklist
+
+import (
+	"cmp"
+	"slices"
+
+	"whitewater/internal/system"
+)
+
+// Order knows in which order the items of a system are tried, and which can share a round.
+type Order struct {
+	sys     *system.System
+	callers map[string][]string // of each service
+}
+
+// NewOrder learns from some items which service calls which.
+func NewOrder(sys *system.System, items []Item) Order {
+	o := Order{sys, map[string][]string{}}
+	for _, i := range items {
+		if from, to := i.Aim.From, i.Aim.To; from != to && !slices.Contains(o.callers[to], from) {
+			o.callers[to] = append(o.callers[to], from)
+		}
+	}
+	return o
+}
+
+// Compare puts the more urgent item first. A service is restarted before those that it calls, so that both fit into one round.
+func (o Order) Compare(x, y Item) int {
+	return cmp.Or(
+		cmp.Compare(o.priority(x), o.priority(y)), cmp.Compare(o.depth(x.Service, nil), o.depth(y.Service, nil)), cmp.Compare(x.Service, y.Service),
+		cmp.Compare(y.Aim.Then, x.Aim.Then),
+	)
+}
+
+// priority puts dead connections off if the system promises no time. They then need rounds of their own, which often end their run.
+func (o Order) priority(i Item) int {
+	switch {
+	case i.Kind == Dead && !o.sys.PromisesTime():
+		return LongPause.priority()
+	case i.Kind == Restart:
+		return Kill.priority()
+	case i.Kind == OnLink && len(i.Sites) > 0: // these are far quicker than crashes
+		return NotDone.priority()
+	}
+	return i.Kind.priority()
+}
+
+// depth returns the length of the longest chain of calls that ends at a service.
+func (o Order) depth(service string, path []string) (depth int) {
+	const deepest = 6
+	for _, caller := range o.callers[service] {
+		if !slices.Contains(path, caller) && len(path) < deepest {
+			depth = max(depth, 1+o.depth(caller, append(slices.Clip(path), service)))
+		}
+	}
+	return depth
+}
+
+// MayFollow reports whether an item can come after another in one round. A restart would mend what the other has broken in a process.
+func (o Order) MayFollow(earlier, later Item) bool {
+	switch {
+	case o.classOf(earlier) != o.classOf(later), later.Kind == Migration:
+		return false
+	case !later.Kind.restarts(), earlier.Kind == Migration:
+		return true
+	case !earlier.Kind.restarts(), earlier.Kind == StartAlone && earlier.Service == later.Service:
+		return false
+	}
+	return !slices.Contains(o.callers[earlier.Service], later.Service)
+}
+
+// classOf keeps the items apart that need an instrument, or that would excuse the others.
+func (o Order) classOf(i Item) Kind {
+	if i.EndsRun() || (i.Kind == Dead && !o.sys.PromisesTime()) {
+		return i.Kind
+	}
+	return ""
+}

@@ -1,0 +1,133 @@
+package checklist
+
+import (
+	"maps"
+	"slices"
+
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
+	"whitewater/internal/plan/selector"
+)
+
+// Span is a run of the suite that has passed, with the background work after it.
+type Span struct{ From, To int64 }
+
+// occurrence is a request that has succeeded in one of those runs.
+type occurrence struct {
+	run     int
+	call    int64 // see [request.Record]
+	isEmpty bool
+}
+
+// FollowCalls makes the survey learn the sites from some runs of the suite, beside which no other load has run. It must come before Add.
+func (s *Survey) FollowCalls(runs []Span) {
+	s.runs = runs
+	s.calls = map[int64]string{}
+}
+
+func (s *Survey) noteCall(one route, u *usage, r request.Record) {
+	run := slices.IndexFunc(s.runs, func(run Span) bool { return run.From <= r.Sent && r.Sent < run.To })
+	if run < 0 {
+		return
+	}
+	if one.from == selector.Clients {
+		s.calls[r.Sent] = r.Name
+	}
+	if r.Outcome == request.OK {
+		u.occurrences = append(u.occurrences, occurrence{run, r.Call, r.Status == request.Empty})
+	}
+}
+
+// timesByCall returns how often each run has had some occurrences, at least. The key "" stands for calls that cannot be told apart.
+func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map[string]int {
+	byRun := map[string][]int{}
+	for _, o := range all {
+		name := s.calls[o.call]
+		if o.call == request.NoCall {
+			name = trap.Background
+		}
+		if byRun[name] == nil {
+			byRun[name] = make([]int, len(s.runs))
+		}
+		if counts(o) {
+			byRun[name][o.run]++
+		}
+	}
+	times := map[string]int{}
+	for name, each := range byRun {
+		if least := slices.Min(each); least > 0 {
+			times[name] = least
+		}
+	}
+	return times
+}
+
+// sitesAt returns at least one site for a fault at a request.
+func (l *lister) sitesAt(a request.Aim) (sites []Site) {
+	u := l.Survey.routes[routeOf(a)]
+	finds := u.empty > 0 && a.Then.AtReply() && !a.Empty
+	isMatched := func(o occurrence) bool { return (!finds && !a.Empty) || o.isEmpty == a.Empty }
+	matters := func(o occurrence) bool { return isMatched(o) && (u.effects == 0 || a.Empty || !o.isEmpty) }
+	matched, mattering := l.Survey.timesByCall(u.occurrences, isMatched), l.Survey.timesByCall(u.occurrences, matters)
+	for _, call := range slices.Sorted(maps.Keys(mattering)) {
+		site := Site{Request: a.Name, Call: call, Times: matched[call], Finds: finds, IsSample: call == ""}
+		if call == trap.Background { // the others are polls
+			site.Times = mattering[call]
+		}
+		sites = append(sites, site)
+	}
+	if len(sites) == 0 {
+		return []Site{{Request: a.Name, Times: max(1, len(u.occurrences)/len(l.Survey.runs)), Finds: finds}}
+	}
+	if len(sites) == 1 && sites[0].Call == trap.Background { // a job may fall within a call
+		sites[0].Call = ""
+	}
+	if u.namesNoData { // no test can notice that a pool has hidden the failure of its ping
+		sites[0].Times = 1
+		return sites[:1]
+	}
+	return sites
+}
+
+// sitesOf returns none for an item that is no attempt.
+func (l *lister) sitesOf(i Item) []Site {
+	switch {
+	case len(l.Survey.runs) == 0, i.Kind.is(Migration, StartAlone, LongPause):
+		return nil
+	case i.Kind.is(Kill, Restart, Power, Idle, Forgotten):
+		return []Site{{Times: 1}}
+	case i.After != nil, i.Kind.is(Series, Held, Paused):
+		return []Site{{Request: i.Aim.Name, Times: 1, Finds: i.Finds}}
+	}
+	sites := l.sitesAt(i.Aim)
+	for _, other := range l.othersFor(i) {
+		sites = append(sites, l.sitesAt(other.aim(i.Aim.Then))...)
+	}
+	isAtEach := i.Kind.is(NotDone, LostReply) || i.Aim.Then == request.Abort
+	for n := range sites {
+		sites[n].IsSpare = n > 0 && !isAtEach
+	}
+	return sites
+}
+
+// othersFor returns the further requests of a link at which its deadlock, or its late reply to a write, is tried. Each handler has its own retry.
+func (l *lister) othersFor(i Item) (others []route) {
+	own := routeOf(i.Aim)
+	isEffect := func(one route) bool { return l.recurs(one, l.Survey.routes[one].effects) }
+	for _, one := range l.routes {
+		isLateWrite := i.Aim.Then == request.LateReply && isEffect(own) && isEffect(one)
+		isDeadlock := i.Aim.Then == request.Abort && l.recurs(one, l.Survey.routes[one].served)
+		if one != own && one.link == own.link && l.allowed[one.aim(i.Aim.Then)] && (isLateWrite || isDeadlock) {
+			others = append(others, one)
+		}
+	}
+	return others
+}
+
+// timesInEachRun returns how often the runs of the suite make a request, at least.
+func (s *Survey) timesInEachRun(one route) (sum int) {
+	for _, n := range s.timesByCall(s.routes[one].occurrences, func(o occurrence) bool { return !o.isEmpty }) {
+		sum += n
+	}
+	return sum
+}

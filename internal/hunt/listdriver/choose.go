@@ -1,0 +1,160 @@
+package listdriver
+
+import (
+	"slices"
+	"time"
+
+	"whitewater/internal/hunt/checklist"
+)
+
+// roundSize is how many faults share a checkpoint. If that costs a start, longRoundSize do.
+const roundSize, longRoundSize = 15, 40
+
+// HasWork reports whether a new copy is worth its start.
+func (d *Driver) HasWork(terms Terms) bool { return len(d.forNewCopy(terms)) > 0 }
+
+// HasSuspect reports whether a failure or a warning waits for a copy.
+func (d *Driver) HasSuspect(terms Terms) bool { return len(d.nextPart(terms, true)) > 0 }
+
+// IsSearching reports whether a failure is still to be confirmed or searched for, even if the time is over.
+func (d *Driver) IsSearching() bool {
+	for t := range d.openTasks() {
+		if d.hasOvertimeFor(t) {
+			return true
+		}
+	}
+	return false
+}
+
+func (d *Driver) hasOvertimeFor(t *task) bool {
+	isSought := t.part > 0 && t.search != nil && !t.search.isOfWarning() && time.Since(t.search.since) < d.o.HalveFor
+	return isSought || t.wrong != nil
+}
+
+// nextPart returns the suspects that are tried next. A single one needs a new system.
+func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
+	parts, confirming := map[int][]*task{}, map[string]bool{}
+	for t := range d.openTasks() {
+		if t.isBusy && t.wrong != nil {
+			confirming[t.bug] = true
+		}
+		if t.part > 0 && !t.isBusy && (!terms.IsLate || d.hasOvertimeFor(t)) {
+			parts[t.part] = append(parts[t.part], t)
+		}
+	}
+	best := 0
+	for number, part := range parts {
+		needsNew := len(part) == 1 || slices.ContainsFunc(part, (*task).needsNewSystem)
+		waitsForTwin := part[0].wrong != nil && confirming[part[0].bug]
+		if (isNewSystem || !needsNew) && !waitsForTwin {
+			best = max(best, number)
+		}
+	}
+	part := parts[best]
+	if len(part) > 1 { // as in their round
+		earlier := part[0].search.tasks
+		slices.SortFunc(part, func(x, y *task) int { return slices.Index(earlier, x) - slices.Index(earlier, y) })
+	}
+	return part
+}
+
+func (t *task) needsNewSystem() bool { return t.entry.NeedsNewSystem() || t.isLastTry() }
+
+// waiting returns the tasks that are no suspects, and can be tried now.
+func (d *Driver) waiting(terms Terms) (all []*task) {
+	if terms.IsLate || (d.o.First && d.hasLead()) {
+		return nil
+	}
+	for t := range d.openTasks() {
+		if !t.isBusy && t.part == 0 && !slices.ContainsFunc(t.entry.tasks, d.isNewlyWrong) {
+			all = append(all, t)
+		}
+	}
+	return all
+}
+
+func (d *Driver) isNewlyWrong(t *task) bool {
+	return t.isOpen() && t.wrong != nil && !d.o.IsKnown(*t.wrong)
+}
+
+// hasLead reports whether something new has failed whose fault is yet to be confirmed.
+func (d *Driver) hasLead() bool {
+	return slices.ContainsFunc(d.searches, d.hasNewFailure) || slices.ContainsFunc(slices.Collect(d.openTasks()), d.isNewlyWrong)
+}
+
+// forNewCopy returns the first tasks of a new copy. What only a new system can have comes early, so that none is started for it in the end.
+func (d *Driver) forNewCopy(terms Terms) []*task {
+	if part := d.nextPart(terms, true); len(part) > 0 {
+		return part
+	}
+	all := d.waiting(terms)
+	if len(all) == 0 || len(d.copies) >= d.o.BusyCopies {
+		return nil
+	}
+	special := slices.DeleteFunc(slices.Clone(all), func(t *task) bool { return !t.needsNewSystem() })
+	first := all[0]
+	switch {
+	case len(special) > 0 && d.o.OnlyList && !d.o.First && len(d.copies) > 0:
+		first = special[len(special)-1]
+	case !first.needsNewSystem() && !d.isWorthAStart(all, terms):
+		return nil
+	}
+	if !first.needsNewSystem() {
+		return []*task{first}
+	}
+	var batch []*task
+	for _, t := range special {
+		isAlike := t.entry.Kind == first.entry.Kind || (!t.entry.NeedsNewSystem() && !first.entry.NeedsNewSystem())
+		if isAlike && d.fits(batch, t) {
+			batch = append(batch, t)
+		}
+	}
+	return batch
+}
+
+// isWorthAStart reports whether the present copies would still have work when a new one is ready.
+func (d *Driver) isWorthAStart(waiting []*task, terms Terms) bool {
+	var work time.Duration
+	for _, t := range waiting {
+		work += terms.Timing.Cost(t.entry.Item)
+	}
+	lasting := slices.DeleteFunc(slices.Clone(d.copies), (*Copy).isInLastRound)
+	return work > time.Duration(len(lasting))*terms.Start
+}
+
+// fits reports whether a task can be added to a round.
+func (d *Driver) fits(round []*task, t *task) bool {
+	size := roundSize
+	if d.hasOneRound {
+		size = longRoundSize
+	}
+	return len(round) < size && !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
+}
+
+// following returns the next task of a round on a running copy; none if the round is over.
+func (d *Driver) following(round []*task, terms Terms) []*task {
+	if part := d.nextPart(terms, false); len(part) > 0 && len(round) == 0 {
+		return part
+	}
+	for _, t := range d.waiting(terms) {
+		if !t.needsNewSystem() && d.fits(round, t) {
+			return []*task{t}
+		}
+	}
+	return nil
+}
+
+// leaveOutSequels settles the items that begin with a fault that has failed by itself.
+func (d *Driver) leaveOutSequels() {
+	for t := range d.openTasks() {
+		if t.entry.After == nil || t.isBusy {
+			continue
+		}
+		at := slices.IndexFunc(d.entries, func(first *entry) bool {
+			return first.Standing == checklist.Failed && first.After == nil && first.LeavesAs(*t.entry.After)
+		})
+		if at >= 0 {
+			t.leaveOut(d.entries[at].Name(), d.entries[at].Cause)
+		}
+	}
+}

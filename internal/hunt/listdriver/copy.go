@@ -1,0 +1,253 @@
+package listdriver
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/step"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
+)
+
+// mostSteps retires a copy, because each verdict reads its whole record.
+const mostSteps = 300
+
+// Look is what a copy has recorded so far.
+type Look struct {
+	Faults   []check.Fault
+	Attempts []attempt.Judged
+
+	// These are set only after the checks of a round.
+	Result       runfolder.Result
+	Source       checklist.Source
+	HasAllChecks bool // its checkpoints leave no final check out
+}
+
+// Copy is one running system.
+type Copy struct {
+	d    *Driver
+	plan *plan.Plan
+
+	round      []*try // since the last checkpoint
+	rounds     int    // that have passed
+	tries      int
+	isAlone    bool // it has one suspect, and gets nothing else
+	isOfPart   bool // its round has suspects, and gets nothing else
+	isChecking bool
+	isRetiring bool // this round is its last
+}
+
+// try is a task on a copy.
+type try struct {
+	checklist.Try
+	task   *task
+	judged *attempt.Judged // nil: it is no attempt, or has not ended
+	// isHandedOn means that its round no longer decides its outcome, because it has had a wrong result.
+	isHandedOn bool
+}
+
+// canCheckRounds reports whether a checkpoint can make all checks, as far as the system's file shows.
+func canCheckRounds(sys *system.System) bool {
+	return !sys.Has(system.Clients) && !sys.Tests.Destructive && len(sys.MetricRules(sys.Nodes)) == 0
+}
+
+// Adopt returns the copy for a run that has had no fault, and waits for its steps.
+func (d *Driver) Adopt(p *plan.Plan) *Copy {
+	c := &Copy{d: d, plan: p}
+	d.copies = append(d.copies, c)
+	return c
+}
+
+// Begin returns a new copy with its first faults; nil if there is no work for one.
+func (d *Driver) Begin(terms Terms) (*Copy, error) {
+	tasks := d.forNewCopy(terms)
+	if len(tasks) == 0 {
+		return nil, nil
+	}
+	c := &Copy{d: d, isAlone: len(tasks) == 1 && tasks[0].part > 0}
+	p, err := d.planOf(c.take(tasks), terms.Timing)
+	c.plan = p
+	d.copies = append(d.copies, c)
+	return c, err
+}
+
+// planOf returns the plan of a new system. A wrong result needs nothing of the steady state, so its plan does not wait to learn that.
+func (d *Driver) planOf(tries []*try, timing checklist.Timing) (*plan.Plan, error) {
+	const calmTime = 1500 * time.Millisecond
+	steps := d.stepsOf(tries, timing)
+	switch {
+	case tries[0].Kind == checklist.Migration:
+		steps = slices.Insert(steps, 1, checklist.Calm(calmTime)...)
+	case !d.isNewlyWrong(tries[0].task):
+		steps = append(checklist.Calm(calmTime), steps...)
+	}
+	p, err := d.o.Drawer.Around(steps)
+	if err == nil && tries[0].NeedsOneClient {
+		p.Load.Clients = 1
+	}
+	return p, err
+}
+
+func (d *Driver) stepsOf(tries []*try, timing checklist.Timing) (steps []plan.Step) {
+	for _, one := range tries {
+		steps = append(steps, one.Steps(d.o.Drawer.System, timing)...)
+	}
+	return steps
+}
+
+// take adds some tasks to the round.
+func (c *Copy) take(tasks []*task) []*try {
+	for _, t := range tasks {
+		t.isBusy = true
+		c.tries++
+		one := checklist.Try{Item: t.item(), Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, Nth: t.Nth, IsPatient: t.tries > 0}
+		c.round = append(c.round, &try{Try: one, task: t})
+		c.isRetiring = c.isRetiring || one.EndsRun()
+	}
+	c.isOfPart = tasks[0].part > 0
+	return c.round[len(c.round)-len(tasks):]
+}
+
+// Plan returns the steps so far.
+func (c *Copy) Plan() *plan.Plan { return c.plan }
+
+// IsAlone reports whether any failure settles all that the copy is for.
+func (c *Copy) IsAlone() bool { return c.isAlone }
+
+// IsChecking reports whether the next look comes after the checks of a round.
+func (c *Copy) IsChecking() bool { return c.isChecking }
+
+// SearchBegan returns when the failure was found that the copy searches for; zero: there is none.
+func (c *Copy) SearchBegan() time.Time {
+	if !c.isOfPart || c.round[0].task.search == nil || c.round[0].task.search.isOfWarning() {
+		return time.Time{}
+	}
+	return c.round[0].task.search.since
+}
+
+func (c *Copy) isInLastRound() bool {
+	return c.isRetiring || c.isAlone || c.d.hasOneRound || len(c.plan.Timeline) > mostSteps
+}
+
+// Continue is called when the copy has carried out its steps. It returns the plan with more, or unchanged for the checks of the round, or nil.
+// The last round of a copy is left to End.
+func (c *Copy) Continue(look Look, terms Terms) (*plan.Plan, error) {
+	defer c.d.update()
+	if c.isChecking {
+		return c.afterChecks(look, terms)
+	}
+	c.readAttempts(look)
+	if c.mustMakeRoom(terms) {
+		c.isRetiring = true
+		return nil, nil
+	}
+	if next := c.d.following(tasksOf(c.round), terms); len(next) > 0 && !c.isOfPart && !c.isStuck() {
+		return c.grow(c.d.stepsOf(c.take(next), terms.Timing))
+	}
+	if c.isInLastRound() || len(c.d.following(nil, terms)) == 0 {
+		c.isRetiring = true
+		return nil, nil
+	}
+	c.isChecking = true
+	return c.plan, nil
+}
+
+// mustMakeRoom reports whether a suspect waits for a new system, and no other copy is about to end.
+func (c *Copy) mustMakeRoom(terms Terms) bool {
+	isEnding := func(other *Copy) bool { return other != c && (other.isRetiring || other.isOfPart) }
+	return len(c.d.copies) >= c.d.o.Copies && len(c.d.nextPart(terms, true)) == 1 && !slices.ContainsFunc(c.d.copies, isEnding)
+}
+
+func (c *Copy) isStuck() bool {
+	return slices.ContainsFunc(c.round, func(one *try) bool { return one.judged != nil && one.judged.IsStuck })
+}
+
+func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
+	c.isChecking = false
+	c.d.hasOneRound = c.d.hasOneRound || !look.HasAllChecks
+	r := c.roundOf(look)
+	next := c.d.following(nil, terms)
+	if c.d.hasOneRound || len(next) == 0 || !r.isClean() {
+		c.isRetiring = true
+		return nil, nil
+	}
+	r.survive()
+	c.d.Add(checklist.FollowUps(look.Source, c.d.items(), look.Faults)...)
+	c.round = nil
+	c.rounds++
+	steps := c.d.stepsOf(c.take(next), terms.Timing)
+	if err := c.d.closeSearches(false); err != nil {
+		return nil, err
+	}
+	return c.grow(append([]plan.Step{{Action: step.NewCheckpoint()}}, steps...))
+}
+
+func (c *Copy) grow(steps []plan.Step) (*plan.Plan, error) {
+	grown := *c.plan
+	grown.Timeline = slices.Concat(grown.Timeline, steps)
+	checked, err := grown.Checked()
+	if err == nil {
+		c.plan = checked
+	}
+	return checked, err
+}
+
+// readAttempts acts on those that have ended since the last look.
+func (c *Copy) readAttempts(look Look) {
+	for _, one := range c.round {
+		if one.judged != nil {
+			continue
+		}
+		t := one.task
+		t.isMade = slices.ContainsFunc(look.Faults, one.IsMadeBy)
+		at := slices.IndexFunc(look.Attempts, func(a attempt.Judged) bool { return a.Step == one.Step })
+		if at < 0 {
+			continue
+		}
+		one.judged = &look.Attempts[at]
+		t.note(*one.judged)
+		if c.d.hasFailed(one) && !c.isAlone {
+			one.isHandedOn = true
+			c.d.suspectWrong(one, look.Faults)
+		}
+	}
+}
+
+func (d *Driver) hasFailed(one *try) bool {
+	return one.judged != nil && !one.OnlyWarns && judge.Fails(*one.judged, d.o.Drawer.System.Promises)
+}
+
+// note takes the evidence of an attempt.
+func (t *task) note(a attempt.Judged) {
+	t.Evidence = a.Run.Evidence
+	t.TimedOut = a.Run.TimedOut
+	t.Tests = a.OfTests()
+	t.addRepeats()
+}
+
+// Abandon says that the copy has ended without a verdict on its last round.
+func (c *Copy) Abandon() {
+	c.leave()
+	for _, one := range c.round {
+		if !one.isHandedOn {
+			one.task.release()
+		}
+	}
+}
+
+func (c *Copy) leave() {
+	c.d.copies = slices.DeleteFunc(c.d.copies, func(other *Copy) bool { return other == c })
+}
+
+func tasksOf(tries []*try) (all []*task) {
+	for _, one := range tries {
+		all = append(all, one.task)
+	}
+	return all
+}

@@ -1,0 +1,164 @@
+package listdriver
+
+import (
+	"slices"
+	"time"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/hunt/draw"
+	"whitewater/internal/trial"
+)
+
+// Options of a driver. All are required.
+type Options struct {
+	Drawer draw.Drawer
+	// Copies is how many can run at a time, and BusyCopies how many of these try faults that are no suspects.
+	Copies, BusyCopies int
+	First              bool          // only the first finding matters
+	OnlyList           bool          // nothing follows the list
+	HalveFor           time.Duration // for how long a round may still be halved once the time is over; 0: none is ever halved
+
+	IsKnown func(trial.Symptom) bool
+	// Suspected is told of each failure that is now confirmed or searched for, and Judged of each row whose faults all have their outcomes.
+	Suspected func(faults int, symptom string)
+	Judged    func(row []checklist.Entry)
+}
+
+// Terms say what the driver may do now.
+type Terms struct {
+	Timing checklist.Timing
+	Start  time.Duration // of the whole system
+	IsLate bool          // the time is over, so only suspects are tried
+}
+
+// Driver has the items of a list, and what has become of them. Neither it nor its copies are safe for concurrent use.
+type Driver struct {
+	o       Options
+	order   checklist.Order
+	entries []*entry // as they are listed
+	urgent  []*entry // the same, the most urgent first
+
+	copies      []*Copy
+	searches    []*search
+	parts       int  // see [task.part]
+	hasOneRound bool // a checkpoint cannot make all checks
+}
+
+// New returns a driver with the entries of an earlier call, if there was one. Those without a verdict get another chance.
+func New(o Options, earlier []checklist.Entry) *Driver {
+	d := &Driver{o: o, hasOneRound: !canCheckRounds(o.Drawer.System)}
+	for _, e := range earlier {
+		d.entries = append(d.entries, recall(e))
+	}
+	d.Add()
+	return d
+}
+
+// Add adds the items that are new.
+func (d *Driver) Add(items ...checklist.Item) {
+	isListed := map[string]bool{}
+	for _, e := range d.entries {
+		isListed[e.Name()] = true
+	}
+	for _, i := range items {
+		if !isListed[i.Name()] {
+			d.entries = append(d.entries, recall(checklist.Entry{Item: i}))
+		}
+	}
+	d.order = checklist.NewOrder(d.o.Drawer.System, d.items())
+	d.urgent = slices.SortedStableFunc(slices.Values(d.entries), func(x, y *entry) int { return d.order.Compare(x.Item, y.Item) })
+	d.update()
+}
+
+func (d *Driver) items() (all []checklist.Item) {
+	for _, e := range d.entries {
+		all = append(all, e.Item)
+	}
+	return all
+}
+
+// Entries returns all, in the order in which they were added.
+func (d *Driver) Entries() (all []checklist.Entry) {
+	for _, e := range d.entries {
+		all = append(all, e.stored())
+	}
+	return all
+}
+
+// IsDone reports whether each item has its outcome.
+func (d *Driver) IsDone() bool { return !slices.ContainsFunc(d.entries, (*entry).isOpen) }
+
+// GiveUp leaves the open items of a kind unjudged.
+func (d *Driver) GiveUp(kind checklist.Kind, why string) {
+	for t := range d.openTasks() {
+		if t.entry.Kind == kind {
+			t.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: why})
+		}
+	}
+	d.update()
+}
+
+// update gives the items their outcomes as far as their tasks have them, and reports the rows that this completes.
+func (d *Driver) update() {
+	d.leaveOutSequels()
+	for _, e := range d.entries {
+		if !e.isOpen() || !e.conclude() {
+			continue
+		}
+		var row []checklist.Entry
+		for _, other := range d.entries {
+			if other.Place == e.Place && other.Subject == e.Subject {
+				row = append(row, other.stored())
+			}
+		}
+		if !slices.ContainsFunc(row, func(other checklist.Entry) bool { return other.Standing == checklist.Untried }) {
+			d.o.Judged(row)
+		}
+	}
+}
+
+// Progress is how far a list has got.
+type Progress struct {
+	Faults, Tried int // the second never falls, until the driver is closed
+	Suspects      int
+	Rest          time.Duration // about how long one copy would need for what is left
+}
+
+// Progress returns the present one.
+func (d *Driver) Progress(timing checklist.Timing) Progress {
+	p := Progress{Faults: len(d.entries)}
+	for _, e := range d.entries {
+		e.wasTried = e.wasTried || !e.isOpen() || !slices.ContainsFunc(e.tasks, (*task).isToBeMade)
+		if e.wasTried {
+			p.Tried++
+		}
+	}
+	for t := range d.openTasks() {
+		if t.part > 0 {
+			p.Suspects++
+		}
+		if t.isToBeMade() {
+			p.Rest += timing.Cost(t.entry.Item)
+		}
+	}
+	const withRepeatsAndCheckpoints = 2
+	p.Rest *= withRepeatsAndCheckpoints
+	return p
+}
+
+// Close ends the searches for which no time is left. No copy may be running.
+func (d *Driver) Close() error {
+	err := d.closeSearches(true)
+	for t := range d.openTasks() {
+		if t.wrong != nil {
+			text := t.wrong.Summary + "; no time was left to confirm that on a new system"
+			t.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: text, InDoubt: !d.o.OnlyList && !d.o.IsKnown(*t.wrong)})
+			t.entry.Outcome = t.outcome
+		}
+	}
+	d.update()
+	for _, e := range d.entries {
+		e.wasTried = false
+	}
+	return err
+}

@@ -1,0 +1,164 @@
+package listdriver
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/judge"
+	"whitewater/internal/trial"
+)
+
+// bugOf says which faults have shown the same failure: those that one service handles within one call, and that make the same test fail.
+// Without a test, it takes the same place and what an entry of known findings would match.
+func bugOf(one *try, s trial.Symptom) string {
+	if a := one.judged; a != nil && a.Outcome == attempt.Wrong && a.Failures[0].Test != "" {
+		return strings.Join([]string{cmp.Or(one.Aim.From, one.Service), a.Run.Evidence.Call, a.Failures[0].Test}, ": ")
+	}
+	words := []string{one.Place}
+	for _, seen := range s.Sightings {
+		words = append(words, seen.Failed)
+	}
+	return strings.Join(words, ": ")
+}
+
+// news returns the symptoms that the user does not know.
+func (d *Driver) news(all []trial.Symptom) []trial.Symptom {
+	return slices.DeleteFunc(slices.Clone(all), d.o.IsKnown)
+}
+
+// findingOf returns an entry that has failed with a bug; nil if none has.
+func (d *Driver) findingOf(bug string) *entry {
+	for _, e := range d.entries {
+		if e.Standing == checklist.Failed && e.Bug == bug {
+			return e
+		}
+	}
+	return nil
+}
+
+// suspectWrong takes an attempt that has failed. It needs a new system, unless another fault has confirmed the same failure.
+func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
+	t := one.task
+	own := slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool { return !one.IsBehind(f) })
+	symptom := trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own)
+	t.bug = bugOf(one, symptom)
+	isAwaited := slices.ContainsFunc(slices.Collect(d.openTasks()), func(other *task) bool { return other.wrong != nil && other.bug == t.bug })
+	t.release()
+	t.wrong = &symptom
+	d.parts++
+	t.part = d.parts
+	if found := d.findingOf(t.bug); found != nil {
+		d.join(found.Outcome)
+	} else if !isAwaited && t.isOpen() {
+		d.o.Suspected(1, symptom.Summary)
+	}
+}
+
+// join puts the wrong results under a finding that are the same failure.
+func (d *Driver) join(found checklist.Outcome) {
+	for t := range d.openTasks() {
+		if t.bug == found.Bug && !t.isBusy && d.isNewlyWrong(t) {
+			found.Text = t.wrong.Summary
+			found.Sightings = t.wrong.Sightings
+			d.explain(t.search, []trial.Symptom{*t.wrong}, true)
+			t.settle(found)
+		}
+	}
+}
+
+// confirm takes a suspect that has gone wrong again, alone on a new system.
+func (r *round) confirm() error {
+	d, one := r.d, r.round[0]
+	t := one.task
+	if !t.isOpen() { // another attempt has settled its item meanwhile
+		return r.run.Discard()
+	}
+	symptoms := r.run.Symptoms(r.Result)
+	news := d.news(symptoms)
+	d.explain(t.search, symptoms, len(news) > 0 && r.Result.Verdict == check.Fail)
+	switch {
+	case len(news) == 0:
+		return r.confirmKnown(one, symptoms[0])
+	case r.Result.Verdict != check.Fail:
+		o := checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: trial.SightingsOf(symptoms)}
+		return errors.Join(r.keep(one, o), r.run.Discard())
+	}
+	o := checklist.Outcome{Standing: checklist.Failed, Text: news[0].Summary, Bug: bugOf(one, news[0]), Sightings: trial.SightingsOf(symptoms)}
+	var err error
+	if found := d.findingOf(o.Bug); found != nil {
+		o.Cause = found.Cause
+		err = r.run.Discard()
+	} else {
+		o.Cause, err = r.run.KeepFinding(r.asMade(one), news[0])
+	}
+	t.entry.Item = r.asMade(one)
+	t.settle(o)
+	d.join(o)
+	if !d.hasFailed(one) {
+		d.leaveOutLike(one, o.Cause)
+	}
+	return err
+}
+
+// confirmKnown leaves out no similar fault: nobody is going to fix this bug and run the list again, so a new bug there would stay hidden.
+func (r *round) confirmKnown(one *try, first trial.Symptom) error {
+	o := r.run.OutcomeOfKnown(first)
+	switch {
+	case o.Standing == checklist.Known:
+		one.task.settle(o)
+		return r.run.Record(r.Result, nil)
+	case one.task.tries == 0: // it may have been chance
+		one.task.search = nil
+		one.task.retry(o)
+		return r.run.Discard()
+	}
+	return errors.Join(r.keep(one, o), r.run.Discard())
+}
+
+// asMade returns an item of two faults as its first, if the second has not hit.
+func (r *round) asMade(one *try) checklist.Item {
+	i := one.Item
+	if i.After != nil && !slices.ContainsFunc(r.Faults, one.IsMadeBy) {
+		i.Aim = *i.After
+		i.After = nil
+	}
+	return i
+}
+
+// leaveOutLike settles the tasks that leave a request as a try does whose damage has shown late. Each would cost another search.
+func (d *Driver) leaveOutLike(one *try, cause string) {
+	for t := range d.openTasks() {
+		isAlike := t.entry != one.task.entry && t.Site.Call == one.Site.Call && t.item().Repeats(one.Item)
+		if isAlike && !t.isBusy && t.wrong == nil {
+			t.leaveOut(one.Name(), cause)
+		}
+	}
+}
+
+// leaveOutRepeats settles the suspects of a round whose failure is that of a finding at their place. It reports whether there are any,
+// and then has the others tried again.
+func (r *round) leaveOutRepeats(symptoms []trial.Symptom) (has bool) {
+	news := r.d.news(symptoms)
+	if len(news) == 0 {
+		return false
+	}
+	for _, one := range r.acted {
+		if found := r.d.findingOf(bugOf(one, news[0])); found != nil {
+			one.task.leaveOut(found.Name(), found.Cause)
+			has = true
+		}
+	}
+	if has {
+		releaseAll(r.acted)
+	}
+	return has
+}
+
+func (t *task) leaveOut(finding, cause string) {
+	t.settle(checklist.Outcome{Standing: checklist.LeftOut, Text: "it would only repeat the finding at " + finding, Cause: cause})
+}

@@ -1,0 +1,211 @@
+package listdriver
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/network/request"
+	"whitewater/internal/trial"
+)
+
+const (
+	// mostTries is how often a task is tried in vain until it is given up.
+	mostTries = 3
+	// mostOccurrences is at how many a masked fault is made, and mostSlowOccurrences the same for a slow fault.
+	mostOccurrences, mostSlowOccurrences = 16, 3
+)
+
+// entry is an item with its tasks.
+type entry struct {
+	checklist.Entry
+	tasks    []*task
+	wasTried bool
+}
+
+// task is an item at one occurrence of one site. An item that is no attempt has a single task.
+type task struct {
+	entry *entry
+	checklist.Attempt
+	isRepeat   bool // of a fault that was masked
+	hasRepeats bool
+	outcome    checklist.Outcome
+	tries      int // that have not made or not judged it
+	isBusy     bool
+	isMade     bool           // it is busy, and only waits for its checkpoint
+	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
+	search     *search        // the last that has made it a suspect; may be nil
+	wrong      *trial.Symptom // of its attempt, until that is confirmed
+	bug        string         // likewise: see [checklist.Outcome]
+}
+
+// recall returns an entry with the tasks that it has had, and those that are still open.
+func recall(stored checklist.Entry) *entry {
+	e := &entry{Entry: stored}
+	if e.Standing == checklist.Unjudged && !e.InDoubt {
+		e.Outcome = checklist.Outcome{}
+	}
+	if !e.isOpen() {
+		return e
+	}
+	e.Attempts = nil
+	e.Skipped = 0
+	if !e.IsAttempt() {
+		e.add(checklist.Site{}, 1, false)
+	}
+	for _, site := range e.Sites {
+		if !site.IsSpare {
+			e.add(site, 1, false)
+		}
+	}
+	for n := 0; n < len(e.tasks); n++ {
+		t := e.tasks[n]
+		at := slices.IndexFunc(stored.Attempts, func(a checklist.Attempt) bool { return a.Site == t.Site && a.Nth == t.Nth })
+		if at >= 0 && (stored.Attempts[at].Standing == checklist.Survived || stored.Attempts[at].Standing == checklist.NotApplicable) {
+			t.Attempt = stored.Attempts[at]
+			t.outcome.Standing = t.Standing
+			t.addRepeats()
+		}
+	}
+	return e
+}
+
+func (e *entry) isOpen() bool { return e.Standing == checklist.Untried }
+
+func (e *entry) has(site checklist.Site, nth int) bool {
+	return slices.ContainsFunc(e.tasks, func(t *task) bool { return t.Site == site && t.Nth == nth })
+}
+
+func (e *entry) add(site checklist.Site, nth int, isRepeat bool) {
+	if !e.has(site, nth) {
+		e.tasks = append(e.tasks, &task{entry: e, Attempt: checklist.Attempt{Site: site, Nth: nth}, isRepeat: isRepeat})
+	}
+}
+
+// stored returns the entry with the attempts that are judged.
+func (e *entry) stored() checklist.Entry {
+	stored := e.Entry
+	for _, t := range e.tasks {
+		if e.IsAttempt() && t.Standing != checklist.Untried {
+			stored.Attempts = append(stored.Attempts, t.Attempt)
+		}
+	}
+	return stored
+}
+
+// conclude gives the item the gravest outcome of its tasks, once one has failed or all are judged. It reports whether it has.
+func (e *entry) conclude() bool {
+	order := []checklist.Standing{
+		checklist.NotApplicable, checklist.Survived, checklist.Warned, checklist.Known, checklist.Unjudged, checklist.LeftOut, checklist.Untried,
+		checklist.Failed,
+	}
+	gravest := slices.MaxFunc(e.tasks, func(x, y *task) int {
+		return cmp.Compare(slices.Index(order, x.Standing), slices.Index(order, y.Standing))
+	})
+	if gravest.Standing == checklist.Untried {
+		return false
+	}
+	e.Item = e.At(gravest.Site)
+	e.Outcome = gravest.outcome
+	e.Sightings = nil
+	for _, t := range e.tasks {
+		e.Sightings = append(e.Sightings, t.outcome.Sightings...)
+	}
+	return true
+}
+
+// openTasks visits those that lack an outcome, the most urgent first.
+func (d *Driver) openTasks() iter.Seq[*task] {
+	return func(yield func(*task) bool) {
+		for _, e := range d.urgent {
+			for _, t := range e.tasks {
+				if t.isOpen() && !yield(t) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (t *task) item() checklist.Item { return t.entry.At(t.Site) }
+
+func (t *task) isOpen() bool { return t.Standing == checklist.Untried && t.entry.isOpen() }
+
+func (t *task) isToBeMade() bool { return t.isOpen() && !t.isMade }
+
+// addRepeats adds the tasks that the evidence of this one calls for. Of the tests that cause a request, only some check what became of it.
+func (t *task) addRepeats() {
+	e := t.entry
+	if t.TimedOut && t.Evidence.IsWrite && e.Aim.Then == request.LateReply {
+		for _, site := range e.Sites {
+			e.add(site, 1, false)
+		}
+	}
+	if !t.Evidence.IsMasked || t.isRepeat || t.hasRepeats {
+		return
+	}
+	t.hasRepeats = true
+	left := mostOccurrences - 1
+	if e.Kind.IsSlow() {
+		left = mostSlowOccurrences - 1
+	}
+	sites := slices.DeleteFunc(slices.Clone(e.Sites), func(s checklist.Site) bool {
+		return s != t.Site && (s.Request != t.Site.Request || e.has(s, 1))
+	})
+	for nth := 1; len(sites) > 0; nth++ {
+		for _, site := range sites {
+			switch {
+			case e.has(site, nth):
+			case left > 0:
+				e.add(site, nth, true)
+				left--
+			default:
+				e.Skipped++
+			}
+		}
+		sites = slices.DeleteFunc(sites, func(s checklist.Site) bool { return s.Times <= nth })
+	}
+}
+
+// release makes the task wait for another round.
+func (t *task) release() {
+	t.isBusy = false
+	t.isMade = false
+}
+
+func (t *task) settle(o checklist.Outcome) {
+	t.release()
+	t.outcome = o
+	t.Standing = o.Standing
+	t.wrong = nil
+}
+
+// retry is release for a task that a round has not made or not judged. After some tries, it gets an outcome instead.
+func (t *task) retry(last checklist.Outcome) {
+	t.release()
+	t.tries++
+	if t.wrong != nil {
+		last = checklist.Outcome{Standing: checklist.Unjudged, Text: t.wrong.Summary + "; no new system could confirm that: " + last.Text}
+	}
+	if t.tries >= mostTries || (last.Standing == checklist.NotApplicable && t.tries >= t.chances()) {
+		t.settle(last)
+	}
+}
+
+// isOptional reports whether the system may never give the task a chance. A deadlock needs a lock.
+func (t *task) isOptional() bool {
+	return t.entry.IsOptional || t.isRepeat || (t.entry.IsAttempt() && t.entry.Aim.Then == request.Abort)
+}
+
+// chances returns how often an optional task is tried.
+func (t *task) chances() int {
+	kinds := []checklist.Kind{checklist.Idle, checklist.Power, checklist.Migration, checklist.LateLogin, checklist.StartAlone}
+	if t.entry.IsAttempt() || slices.Contains(kinds, t.entry.Kind) {
+		return 1
+	}
+	return 2
+}
+
+// isLastTry reports whether the task gets a new system. A request may come only until a stock is used up, or a cache is warm.
+func (t *task) isLastTry() bool { return t.tries == mostTries-1 }

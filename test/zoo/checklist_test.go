@@ -60,11 +60,16 @@ func listedServer(reaction string) combination {
 	}
 }
 
-// wantList runs a checklist with some kinds of faults. It may accuse at most one.
+// wantList runs a checklist with some kinds of faults.
 func (z zoo) wantList(t *testing.T, c combination, faults string, want verdicts) {
 	dir := folder(t, c)
 	cmd := exec.CommandContext(t.Context(), z.harness, "checklist", z.write(t, c, dir), "--faults", faults, "--parallel", "2", "--for", "4m")
 	cmd.Dir = dir
+	compareList(t, cmd, want)
+}
+
+// compareList runs the command of a checklist, and demands a verdict. It may accuse at most one fault.
+func compareList(t *testing.T, cmd *exec.Cmd, want verdicts) {
 	said, err := cmd.CombinedOutput()
 	verdict := verdictOf(cmd)
 	if verdict == "unknown" && strings.Contains(string(said), "not yet tried") {

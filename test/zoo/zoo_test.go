@@ -103,14 +103,20 @@ func harnessPath(t *testing.T) string {
 	return filepath.Join(cmdtest.Bin(t), "harness")
 }
 
-func newZoo(t *testing.T) zoo {
-	z := zoo{harness: harnessPath(t), program: filepath.Join(t.TempDir(), "app"), cache: imagetest.TempDir(t)}
-	build := cmdtest.Go(t, "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", z.program, "./app")
+// buildProgram builds the program in a folder of the zoo, and returns its path.
+func buildProgram(t *testing.T, name string) string {
+	program := filepath.Join(t.TempDir(), name)
+	build := cmdtest.Go(t, "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", program, "./"+name)
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	said, err := build.CombinedOutput()
 	if err != nil {
 		t.Fatalf("go build: %v\n%s", err, said)
 	}
+	return program
+}
+
+func newZoo(t *testing.T) zoo {
+	z := zoo{harness: harnessPath(t), program: buildProgram(t, "app"), cache: imagetest.TempDir(t)}
 	program, err := os.ReadFile(z.program)
 	must(t, err)
 	files := append(imagetest.Programs(t, "sh", "sleep"), imagetest.File("bin/app", string(program)))
@@ -223,11 +229,15 @@ func verdictOf(ended *exec.Cmd) string {
 }
 
 func folder(t *testing.T, c combination) string {
+	return namedFolder(t, c.kind+"-"+c.reaction+"-"+c.fault)
+}
+
+func namedFolder(t *testing.T, name string) string {
 	if *keepFlag == "" {
 		return imagetest.TempDir(t)
 	}
 	must(t, os.MkdirAll(*keepFlag, 0o755))
-	dir, err := os.MkdirTemp(*keepFlag, c.kind+"-"+c.reaction+"-"+c.fault+"-")
+	dir, err := os.MkdirTemp(*keepFlag, name+"-")
 	must(t, err)
 	t.Log("kept in", dir)
 	return dir

@@ -1,0 +1,90 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+)
+
+const (
+	// testLimit is how long an impatient test waits.
+	testLimit = providerTimeout / 2
+	// clientTimeout lets the service try twice.
+	clientTimeout = 3 * providerTimeout
+	pollPause     = 50 * time.Millisecond
+)
+
+func suites() map[string][]test {
+	shop := peer{"http://localhost:8080", clientTimeout}
+	pay := peer{"http://localhost:5000", clientTimeout}
+	chargedOnce := pay.hasOneCharge("/charges/")
+	buy := func(route string) test { return steps(shop.post(route), chargedOnce) }
+	job := func(route string) test { return steps(shop.post(route), shop.awaitJob, chargedOnce) }
+	unchecked := shop.post("/tickets")
+	return map[string][]test{
+		"one-route-retries":     {buy("/orders"), buy("/gifts"), buy("/renewals"), buy("/fees")},
+		"one-test-counts":       {unchecked, unchecked, buy("/tickets"), unchecked},
+		"count-through-service": {steps(shop.post("/tickets"), shop.hasOneCharge("/statements/"))},
+		"read-behind-login":     {steps(shop.logIn, shop.post("/orders"), shop.logIn, shop.hasOneCharge("/invoices/"))},
+		"lost-upload":           {shop.upload},
+		"two-seconds":           {buy("/tickets")},
+		"late-job":              {job("/patient-jobs")},
+		"dropped-job":           {job("/careless-jobs")},
+		"doubled-job":           {job("/eager-jobs")},
+		"time-limit":            {withTimeLimit(buy("/orders"))},
+		"flaky":                 {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
+	}
+}
+
+func (p peer) post(route string) test {
+	return func(id string) error {
+		_, err := p.call("POST", route, id)
+		return err
+	}
+}
+
+func (p peer) logIn(id string) error {
+	_, err := p.call("GET", "/accounts/"+id, "")
+	return err
+}
+
+// hasOneCharge prints the amounts before their number, as testify's Len does.
+func (p peer) hasOneCharge(route string) test {
+	return func(id string) error {
+		answer, err := p.call("GET", route+id, "")
+		amounts := strings.Fields(answer)
+		if err == nil && len(amounts) != 1 {
+			return fmt.Errorf("%v: want 1 charge, got %d", amounts, len(amounts))
+		}
+		return err
+	}
+}
+
+// lookElsewhere makes a check fail on a sound system, with the usual requests.
+func lookElsewhere(check test) test {
+	return func(string) error { return check("00000000-0000-4000-8000-000000000000") }
+}
+
+func (p peer) awaitJob(id string) error {
+	for range testLimit / pollPause {
+		state, err := p.call("GET", "/jobs/"+id, "")
+		if err != nil || state == "finished" {
+			return err
+		}
+		time.Sleep(pollPause)
+	}
+	return errors.New("the job is still open")
+}
+
+func (p peer) upload(id string) error {
+	_, err := p.call("PUT", "/uploads/"+id, id)
+	if err != nil {
+		return err
+	}
+	content, err := p.call("GET", "/uploads/"+id, "")
+	if err == nil && content != id {
+		return fmt.Errorf("the upload has the content %q", content)
+	}
+	return err
+}

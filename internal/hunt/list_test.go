@@ -257,3 +257,27 @@ func TestList_CountsTheTimeAfterItsLastRun(t *testing.T) {
 		t.Errorf("the list took %v, and says %v s", took, h.Checklist.Seconds)
 	}
 }
+
+func TestList_TracesTheFailureOfATestToItsFault(t *testing.T) {
+	for name, c := range map[string]struct {
+		says     map[string]string
+		want     []string
+		findings int
+	}{
+		"one":                 {map[string]string{charge: "total"}, []string{chargeLost}, 1},
+		"two on one link":     {map[string]string{charge: "total", receipt: "mail"}, []string{chargeLost, receiptLost}, 2},
+		"one bug, two faults": {map[string]string{charge: "total", commit: "total"}, []string{commitLost, chargeLost}, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			h := wantList(t, world{says: c.says}.list(t), check.Fail, checklist.Failed, c.want...)
+			if len(h.Failures) != c.findings || h.Checklist.Count(checklist.Survived) != h.Checklist.Size()-len(c.want) {
+				t.Errorf("the failures are %+v, and the list is %+v", h.Failures, h.Checklist)
+			}
+		})
+	}
+}
+
+func TestList_AWrongResultThatNoNewSystemShowsGetsNoTick(t *testing.T) {
+	w := world{says: map[string]string{charge: "total"}, shown: new(atomic.Bool)}
+	wantList(t, w.list(t), check.Pass, checklist.Warned, chargeLost)
+}

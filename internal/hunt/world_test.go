@@ -14,15 +14,17 @@ import (
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/checklist/checklisttest"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
+	"whitewater/internal/judge"
 	"whitewater/internal/launch"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
-	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -39,16 +41,19 @@ func bugAt(summary string, requests ...string) bug {
 	return bug{requests, check.Finding{Check: "books", Verdict: check.Fail, Summary: summary}}
 }
 
+const startTime, stepTime, checkTime = 5 * time.Second, 125 * time.Millisecond, 1500 * time.Millisecond
+
 // world is a shop whose runs take only the time of a bubble.
 type world struct {
 	faults []string // as --faults has them; by default, replies and requests are lost
 	bugs   []bug
-	isLate bool          // only the end of a run shows its bugs, and does not say when they happened
+	isLate bool          // only the judge sees its bugs, and does not say when they happened
 	misses string        // no fault hits the request of this name
 	hang   time.Duration // a run that has gone wrong takes so much longer
 	change func(*hunt.Options)
 	shown  *atomic.Bool // if it is not nil, only one run shows the bugs
 
+	says         map[string]string         // the test that fails, by the request whose reply is lost; nil: no fault is an attempt
 	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
 }
 
@@ -62,46 +67,98 @@ func writeLines[T any](path string, values ...T) error {
 	return os.WriteFile(path, text.Bytes(), 0o644)
 }
 
-func shopFolder(dir string) (*runfolder.Folder, error) {
+// shop is one run of a world.
+type shop struct {
+	world
+	folder   *runfolder.Folder
+	faults   []check.Fault
+	commands []runfolder.CommandsEntry
+	executed int
+	wrong    []check.Finding // of its attempts
+}
+
+func (w world) start(dir string) (*shop, error) {
 	folder, err := runfolder.Create(dir, runfolder.Manifest{}, runfolder.Description{})
 	if err != nil {
 		return nil, err
 	}
-	records := checklisttest.Passes(3, checklisttest.Shop()...)
+	s := &shop{world: w, folder: folder}
+	records, runs := checklisttest.SuiteRuns(3, checklisttest.Shop()...)
+	if w.says != nil {
+		for _, run := range runs {
+			s.execute(runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), From: run.From, To: run.To, Outcome: runfolder.Succeeded})
+		}
+	}
 	last := runfolder.SuiteCommand(runfolder.Eventually)
-	commands := []runfolder.CommandsEntry{{Chosen: []runfolder.Command{last}}, {Execution: &runfolder.Execution{Command: last}}}
-	return folder, errors.Join(
-		writeLines(folder.Path(runfolder.RequestsFile), records...), writeLines(folder.Path(runfolder.CommandsFile), commands...),
-		writeLines[int](folder.Path(runfolder.JournalFile)), folder.WriteJSON(runfolder.RequestTotalsFile, checklisttest.Totals(records)),
+	s.commands = append(s.commands, runfolder.CommandsEntry{Chosen: []runfolder.Command{last}})
+	s.execute(runfolder.Execution{Command: last, From: int64(time.Hour)})
+	return s, errors.Join(
+		writeLines(folder.Path(runfolder.RequestsFile), records...), folder.WriteJSON(runfolder.RequestTotalsFile, checklisttest.Totals(records)),
+		s.carryOut(nil),
 	)
 }
 
-// strike adds the faults of some steps to those of a run. Each has its number as its time.
-func (w world) strike(faults []check.Fault, steps []plan.Step) []check.Fault {
-	for _, st := range steps {
-		var each []fault.Request
-		switch action := st.Action.(type) {
-		case *fault.Request:
-			each = append(each, *action)
-		case *fault.Requests:
-			each = action.Each
-		case stage.Fault:
-			faults = append(faults, check.Fault{Name: st.Name, Kind: action.Key(), From: int64(len(faults) + 1)})
-		}
-		for n, r := range each {
-			f := check.Fault{Name: st.Name, Kind: check.FaultRequest, From: int64(len(faults) + 1), MinEffect: map[string]float64{stage.EffectHits: 1}}
-			if r.Name != w.misses {
-				f.Request = &request.Hit{Aim: r.Aim(), Rule: n}
-				f.Effect = map[string]float64{stage.EffectHits: float64(max(1, r.Times))}
-			}
-			faults = append(faults, f)
-		}
-	}
-	return faults
+func (s *shop) execute(x runfolder.Execution) (number int) {
+	x.Number = s.executed
+	s.executed++
+	s.commands = append(s.commands, runfolder.CommandsEntry{Execution: &x})
+	return x.Number
 }
 
-func (w world) judge(faults []check.Fault) trial.Outcome {
-	var findings []check.Finding
+func (s *shop) carryOut(steps []plan.Step) error {
+	for _, st := range steps {
+		s.faults = checklisttest.Strike(s.faults, st, s.misses)
+		if st.Attempt {
+			s.attempt(s.faults[len(s.faults)-1])
+		}
+	}
+	var journal []runfolder.Entry
+	for n, f := range s.faults {
+		journal = append(journal, runfolder.Entry{Fault: &runfolder.NumberedFault{Number: n, Fault: f}})
+	}
+	return errors.Join(writeLines(s.folder.Path(runfolder.JournalFile), journal...), writeLines(s.folder.Path(runfolder.CommandsFile), s.commands...))
+}
+
+func (s *shop) attempt(f check.Fault) {
+	run := attempt.Run{Role: attempt.Faulty, Hit: f.HadEffect(), AfterPass: true, Passed: true}
+	isWrong := f.Request != nil && f.Request.Then == request.LoseReply && s.says[f.Request.Name] != ""
+	if isWrong && s.showsBugs() {
+		run.Passed = false
+		run.Try = suite.Try{Legible: true, Failures: []suite.Failure{{Test: s.says[f.Request.Name], Assertion: "2 == 1"}}}
+		run.Execution = s.execute(runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), Seen: run.Try})
+	}
+	record := attempt.Record{Step: f.Name, From: f.From, To: f.From, Runs: []attempt.Run{run, run}}
+	s.commands = append(s.commands, runfolder.CommandsEntry{Attempt: &record})
+	if !run.Passed {
+		found := judge.FindingOf(attempt.Judged{Record: record, Verdict: record.Decide(suite.Study{})})
+		found.Verdict = check.Fail
+		found.When = f.From
+		s.wrong = append(s.wrong, found)
+	}
+}
+
+func (w world) showsBugs() bool { return w.shown == nil || !w.shown.Swap(true) }
+
+// next asks for more steps as the runner does, and returns nil if the run is over.
+func (s *shop) next(ctx context.Context, spec trial.Spec, done int) (*plan.Plan, error) {
+	if spec.NextRound == nil {
+		return nil, nil
+	}
+	if spec.Stepwise {
+		if p := spec.NextRound(s.folder); p == nil || len(p.Timeline) > done {
+			return p, nil
+		}
+	}
+	isDamaged := !s.isLate && s.judge(s.faults).Result.Verdict != check.Pass
+	if isDamaged || sleep.For(ctx, checkTime) != nil {
+		return nil, nil
+	}
+	err := s.folder.WriteResult(s.judge(s.faults, s.wrong...).Result)
+	return spec.NextRound(s.folder), err
+}
+
+func (w world) judge(faults []check.Fault, ofAttempts ...check.Finding) trial.Outcome {
+	findings := slices.Clone(ofAttempts)
 	var warnings []runfolder.Warning
 	for _, b := range w.bugs {
 		var when int64
@@ -131,34 +188,32 @@ func (w world) judge(faults []check.Fault) trial.Outcome {
 	return outcome
 }
 
-func (w world) run(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
-	folder, err := shopFolder(s.Dir)
-	if err != nil || sleep.For(ctx, 5*time.Second) != nil {
+func (w world) run(ctx context.Context, spec trial.Spec) (trial.Outcome, error) {
+	s, err := w.start(spec.Dir)
+	if err != nil || sleep.For(ctx, startTime) != nil {
 		return interrupted(), err
 	}
-	if s.Progress != nil {
-		s.Progress(stage.Progress{Phase: "timeline"})
+	if spec.Progress != nil {
+		spec.Progress(stage.Progress{Phase: "timeline"})
 	}
-	var faults []check.Fault
-	for p, done := s.Plan, 0; p != nil; p = s.NextRound(folder) {
-		faults = w.strike(faults, p.Timeline[done:])
+	for p, done := spec.Plan, 0; p != nil && err == nil; p, err = s.next(ctx, spec, done) {
+		if err := s.carryOut(p.Timeline[done:]); err != nil || sleep.For(ctx, stepTime) != nil {
+			return interrupted(), err
+		}
 		done = len(p.Timeline)
-		if sleep.For(ctx, 2*time.Second) != nil {
-			return interrupted(), nil
-		}
-		if s.NextRound == nil || (!w.isLate && w.judge(faults).Result.Verdict != check.Pass) {
-			break
-		}
 	}
-	outcome := w.judge(faults)
-	if outcome.Result.Verdict != check.Pass && w.shown != nil && w.shown.Swap(true) {
-		outcome = world{}.judge(faults)
+	if err != nil || sleep.For(ctx, checkTime) != nil {
+		return interrupted(), err
+	}
+	outcome := w.judge(s.faults, s.wrong...)
+	if outcome.Result.Verdict != check.Pass && len(s.wrong) == 0 && !w.showsBugs() {
+		outcome = world{}.judge(s.faults)
 	}
 	if outcome.Result.Verdict != check.Pass && sleep.For(ctx, w.hang) != nil {
 		return interrupted(), nil
 	}
 	if outcome.Result.Verdict == check.Fail && w.afterFailure != nil {
-		err = writeLines(folder.Path(runfolder.CommandsFile), w.afterFailure...)
+		err = writeLines(s.folder.Path(runfolder.CommandsFile), w.afterFailure...)
 	}
 	return outcome, err
 }
@@ -179,7 +234,13 @@ func (w world) hunt(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 		w.faults = []string{"lose-reply", "lose"}
 	}
 	synctest.Test(t, func(t *testing.T) {
-		runner := &trialtest.Script{OnRun: w.run}
+		runner := &trialtest.Script{OnRun: w.run, OnCheckpoint: func(run *runfolder.Folder) runfolder.Result {
+			result, err := run.Result()
+			if err != nil {
+				t.Error(err)
+			}
+			return result
+		}}
 		o := optionsWith(folder, runner)
 		o.Drawer = checklisttest.Drawer(t, w.faults...)
 		o.Trials = trial.New(runner, o.Drawer.System)

@@ -3,10 +3,8 @@ package judge
 import (
 	"testing"
 
-	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
-	"whitewater/internal/runfolder"
 )
 
 func TestSighting_RecursInAnotherTest(t *testing.T) {
@@ -34,15 +32,5 @@ func TestSighting_RecursInAnotherTest(t *testing.T) {
 		if first.recursAs(again, suite.Study{}) {
 			t.Errorf("it counts in spite of %s", name)
 		}
-	}
-}
-
-func TestMasked_ARefusalBelongsToOneFault(t *testing.T) {
-	hit := map[string]float64{"hits": 1}
-	faults := []check.Fault{{Name: "dropped", From: 1, To: 9, Effect: hit}, {Name: "refused", From: 5, To: 6, Effect: hit}}
-	try := suite.Try{Stops: []suite.Stop{{Sent: 1, Ended: 2}, {Sent: 4, Ended: 7, Refused: true}}}
-	got := Masked(faults, runfolder.Commands{Executions: []runfolder.Execution{{Seen: try}}})
-	if len(got) != 1 || got[0].Name != "dropped" {
-		t.Errorf("%+v", got)
 	}
 }

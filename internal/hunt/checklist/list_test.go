@@ -17,17 +17,12 @@ import (
 )
 
 func surveyOf(records []request.Record) *checklist.Survey {
-	s := checklist.NewSurvey(func(node string) string { return node })
-	for _, r := range records {
-		s.Add(r)
-	}
-	s.End()
-	return s
+	return checklisttest.Source(draw.Drawer{}, records, nil).Survey
 }
 
 // listOf takes all requests for those of the last pass.
 func listOf(d draw.Drawer, records []request.Record) (items []checklist.Item, rare []string) {
-	return checklist.List(checklist.Source{Drawer: d, Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1, WithForgotten: true})
+	return checklist.List(checklisttest.Source(d, records, nil))
 }
 
 func shopList(d draw.Drawer) []checklist.Item {
@@ -172,7 +167,7 @@ func TestList_SparesAService(t *testing.T) {
 	}
 }
 
-// BenchmarkChecklist makes a list, and hands all of it out.
+// BenchmarkChecklist makes a list.
 func BenchmarkChecklist(b *testing.B) {
 	d := checklisttest.Drawer(b)
 	for _, effects := range []int{100, 1000} {
@@ -181,7 +176,6 @@ func BenchmarkChecklist(b *testing.B) {
 			connections = append(connections, checklisttest.Connection("api", "db", fmt.Sprint("SELECT FROM t", n), fmt.Sprint("INSERT INTO t", n)))
 		}
 		records := checklisttest.Passes(3, connections...)
-		items, _ := listOf(d, records)
 		measure := func(part string, work func()) {
 			b.Run(fmt.Sprintf("%s/%d", part, effects), func(b *testing.B) {
 				b.ReportAllocs()
@@ -202,12 +196,6 @@ func BenchmarkChecklist(b *testing.B) {
 		measure("survey", takeSurvey)
 		source := checklist.Source{Drawer: d, Survey: survey, Totals: checklisttest.Totals(records), Since: 1}
 		measure("list", func() { checklist.List(source) })
-		measure("board", func() {
-			board := boardOf(d, items)
-			for round := board.Next(checklist.Demand{}); round != nil; round = board.Next(checklist.Demand{}) {
-				board.Settle(checklist.Outcome{Standing: checklist.Survived}, round.Items...)
-			}
-		})
 	}
 }
 
@@ -247,11 +235,11 @@ func TestRetargeted_MovesOnlyTheFaultsOfALink(t *testing.T) {
 	d := checklisttest.Drawer(t, "lose")
 	items, _ := listOf(d, checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /old", "POST /old")))
 	later := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /new", "POST /new"))
-	moved := checklist.Retargeted(checklist.Source{Drawer: d, Survey: surveyOf(later), Totals: checklisttest.Totals(later)}, items)
-	if len(items) < 2 || len(moved) != len(items) {
-		t.Fatalf("%v have become %v", items, moved)
+	if len(items) < 2 {
+		t.Fatalf("the list is %v", items)
 	}
-	for _, i := range moved {
+	for _, before := range items {
+		i := checklist.Retargeted(checklisttest.Source(d, later, nil), before)
 		if strings.HasSuffix(i.Aim.Name, "/new") != (i.Subject == checklist.OfConnections) {
 			t.Errorf("%s aims at %s", i.Name(), i.Aim.Name)
 		}
@@ -266,13 +254,5 @@ func TestList_TakesARandomWordForAValue(t *testing.T) {
 	items, _ := checklist.List(source)
 	if got := subjectsOf(items, checklist.LostReply); !slices.Equal(got, []string{"PUT /links/all", "PUT /links/{}"}) {
 		t.Error(got)
-	}
-}
-
-func TestList_CountsEachRequestOfAPassAlthoughSomeAreNotYetRecorded(t *testing.T) {
-	records := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "POST /pay", "POST /pay", "POST /pay"))
-	items, _ := checklist.List(checklist.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1, Passes: 4})
-	if !slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Kind == checklist.LostReply && i.PerPass == 3 }) {
-		t.Errorf("%+v", items)
 	}
 }

@@ -48,10 +48,12 @@ type wire struct {
 	next  [2]uint32
 }
 
-// dial begins with sequence numbers that wrap around at once.
-func (n *network) dial() *wire {
+func (n *network) dial() *wire { return n.connect("api", "db") }
+
+// connect begins with sequence numbers that wrap around at once.
+func (n *network) connect(from, to string) *wire {
 	n.ports++
-	f := Flow{"api", "db", n.ports, 80}
+	f := Flow{from, to, n.ports, 80}
 	w := &wire{n, [2]Flow{f, f.opposite()}, [2]uint32{math.MaxUint32 - 9, math.MaxUint32 - 3}}
 	n.Sent(Segment{Flow: f, SYN: true, Seq: w.next[caller] - 1})
 	n.Sent(w.segment(caller, nil))

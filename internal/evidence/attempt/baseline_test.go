@@ -1,0 +1,100 @@
+package attempt
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+)
+
+// trafficOf reads a run with one word for each second. "POST=201" is a call, which takes a second more for each "~". "pay" is a write within
+// the last call, and "&mail" one in the background. "!" marks the one that is hit, and "-" one that is not done.
+func trafficOf(story string, now int64) (_ *Traffic, hit request.Hit) {
+	var t Traffic
+	var call int64
+	for word := range strings.FieldsSeq(story) {
+		now += int64(time.Second)
+		name, answer, isCall := strings.Cut(strings.Trim(word, "&!-~"), "=")
+		if isCall {
+			call = now
+			r := suite.Request{Name: name, Writes: name != "GET", Refused: answer >= "500", Sent: now}
+			r.Ended = now + int64(time.Second)*int64(1+strings.Count(word, "~"))
+			if answer >= "400" {
+				r.Error = answer
+			}
+			t.AddCall(Call{Request: r, Answer: answer})
+			continue
+		}
+		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Writes: true, IsDone: !strings.Contains(word, "-")}
+		if strings.Contains(word, "&") {
+			w.Call = request.NoCall
+		}
+		if strings.Contains(word, "!") {
+			hit = request.Hit{Aim: request.Aim{Then: request.Lose}, Sent: now, Call: w.Call}
+		}
+		t.AddWork(w)
+	}
+	return &t, hit
+}
+
+func baselineOf(stories ...string) *Baseline {
+	var runs []*Traffic
+	for n, story := range stories {
+		run, _ := trafficOf(story, int64(n)*int64(time.Hour))
+		runs = append(runs, run)
+	}
+	return NewBaseline(runs)
+}
+
+func TestBaseline_Compare(t *testing.T) {
+	b := baselineOf("GET=200 POST=201 pay PUT=500")
+	shows := func(answer string, done int, isMasked bool) Evidence {
+		return Evidence{Call: "POST", Answer: answer, Done: done, Usual: 1, IsWrite: true, IsMasked: isMasked}
+	}
+	once, failed, refusal := shows("201", 1, false), shows("503", 0, false), []string{"503"}
+	for story, want := range map[string]Facts{
+		"GET=200 POST=201 pay PUT=500": {},
+		"GET=404 POST=201 pay":         {Rejection: "`GET` got 404"},
+		"POST=201 !-pay pay":           {Evidence: once},
+		"POST=201 !pay pay":            {Evidence: shows("201", 2, true)},
+		"POST=201 !-pay":               {Evidence: shows("201", 0, true)},
+		"POST=503 !-pay":               {Evidence: failed, Refusals: refusal},
+		"POST=429 !-pay":               {Evidence: shows("429", 0, false), Refusals: []string{"429"}},
+		"POST=404 !-pay":               {Evidence: shows("404", 0, false), Rejection: "`POST` got 404"},
+		"POST=302 !-pay":               {Evidence: shows("302", 0, false), Rejection: "`POST` got 302"},
+		"POST=201 !pay GET=404":        {Evidence: once},
+		"POST=503 !-pay POST=201 pay":  {Evidence: failed, Refusals: refusal, IsOvercome: true, RepeatsWrite: true},
+		"GET=503 POST=201 !pay":        {Evidence: once, Refusals: refusal, IsDisturbed: true},
+		"POST=201~~ !pay GET=200~":     {Evidence: once, Slowed: Delay{Call: "POST", Nth: 1, Took: 4 * time.Second}},
+		"POST=201 &!pay &pay":          {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}},
+	} {
+		run, hit := trafficOf(story, 0)
+		if got := b.Compare(run, hit, hit.Sent); !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %+v, want %+v", story, got, want)
+		}
+	}
+}
+
+func TestBaseline_Missing(t *testing.T) {
+	b := baselineOf("POST=201 pay &mail PUT=200 &sweep", "POST=201 pay GET=200 &mail PUT=200")
+	const mail = "`mail` from api to db"
+	for story, want := range map[string]string{
+		"POST=201 &mail PUT=200":  "",
+		"POST=201 GET=200 mail":   "",
+		"POST=503":                "",
+		"POST=201":                mail,
+		"POST=201 &-mail":         mail,
+		"POST=201 &mail POST=201": mail,
+	} {
+		run, _ := trafficOf(story, 0)
+		if got := strings.Join(b.Missing(run), ", "); got != want {
+			t.Errorf("%s: got %q, want %q", story, got, want)
+		}
+	}
+	if !b.HasJobs() || baselineOf("&sweep POST=201 pay").HasJobs() {
+		t.Error("a job is just the background work that follows a write")
+	}
+}

@@ -1,0 +1,112 @@
+package attempt
+
+import (
+	"testing"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/network/request"
+)
+
+func ran(role Role, failures ...suite.Failure) Run {
+	return Run{Role: role, Hit: true, AfterPass: true, Passed: len(failures) == 0, Try: suite.Try{Legible: true, Failures: failures}}
+}
+
+func (run Run) with(f Facts) Run {
+	run.Facts = f
+	for _, text := range f.Refusals {
+		run.Try.Errors = append(run.Try.Errors, text)
+		if !f.IsOvercome {
+			run.Try.Stops = append(run.Try.Stops, suite.Stop{Error: text, Refused: true})
+		}
+	}
+	return run
+}
+
+func (run Run) but(change func(*Run)) Run {
+	change(&run)
+	return run
+}
+
+type decision struct {
+	Record
+	want  Outcome
+	needs Role
+}
+
+func of(action request.Action, runs ...Run) Record { return Record{Action: action, Runs: runs} }
+
+func wantDecisions(t *testing.T, all map[string]decision) {
+	t.Helper()
+	for name, c := range all {
+		if got := c.Decide(suite.Study{}); got.Outcome != c.want || got.Needs != c.needs {
+			t.Errorf("%s: it is %s and needs %q, want %s and %q", name, got.Outcome, got.Needs, c.want, c.needs)
+		}
+	}
+}
+
+func TestDecide_WithoutAnError(t *testing.T) {
+	const lose = request.Lose
+	twice := suite.Failure{Test: "total", Assertion: "assert 2 == 1"}
+	pass, calm, wrong := ran(Faulty), ran(Calm), ran(Faulty, twice)
+	heir, disturbed := wrong.but(func(r *Run) { r.AfterPass = false }), wrong.with(Facts{IsDisturbed: true})
+	rejected, unhit := wrong.with(Facts{Rejection: "got 404"}), wrong.but(func(r *Run) { r.Hit = false })
+	wantDecisions(t, map[string]decision{
+		"no run":                  {of(lose), Undecided, Faulty},
+		"a pass":                  {of(lose, pass), Unnoticed, ""},
+		"no hit":                  {of(lose, unhit), Missed, ""},
+		"encrypted calls":         {of(lose, wrong.but(func(r *Run) { r.Try.Legible = false })), Unreadable, ""},
+		"wrong once":              {of(lose, wrong), Undecided, Faulty},
+		"wrong twice":             {of(lose, wrong, ran(Recovery), wrong), Wrong, ""},
+		"again without a hit":     {of(lose, wrong, unhit), Odd, Calm},
+		"then another test":       {of(lose, wrong, ran(Faulty, suite.Failure{Test: "mail"})), Odd, Calm},
+		"never again":             {of(lose, wrong, pass, calm, calm, calm, calm, calm), Odd, ""},
+		"a flake":                 {of(lose, wrong, pass, ran(Calm, twice)), Unnoticed, ""},
+		"a rejection":             {of(lose, rejected, rejected), Odd, ""},
+		"leftovers":               {of(lose, heir, pass), Unnoticed, ""},
+		"leftovers do not count":  {of(lose, heir, wrong), Undecided, Faulty},
+		"an error before the hit": {of(lose, disturbed), Undecided, Faulty},
+		"that twice":              {of(lose, disturbed, disturbed), Undecided, ""},
+	})
+}
+
+func TestDecide_AfterAnError(t *testing.T) {
+	const lose, loseReply = request.Lose, request.LoseReply
+	twice, quotes := suite.Failure{Test: "total", Assertion: "assert 2 == 1"}, suite.Failure{Test: "order", Assertion: "assert 503 == 201"}
+	refused := Facts{Refusals: []string{"`POST /orders` got 503"}}
+	overcome := Facts{Refusals: refused.Refusals, IsOvercome: true, RepeatsWrite: true}
+	wentOn, retried, both := ran(Faulty, twice).with(refused), ran(Faulty, twice).with(overcome), ran(Faulty, quotes, twice).with(refused)
+	clean := ran(Clean).with(refused)
+	wantDecisions(t, map[string]decision{
+		"the test quotes it":       {of(loseReply, ran(Faulty, quotes).with(refused)), Reported, ""},
+		"no work was done":         {of(lose, wentOn), Reported, ""},
+		"the work was done":        {of(loseReply, wentOn), Reported, Clean},
+		"the control fails too":    {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
+		"the control passes":       {of(loseReply, wentOn, clean, wentOn), Wrong, ""},
+		"the control misses":       {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false })), Reported, ""},
+		"the control has no error": {of(loseReply, wentOn, ran(Clean)), Reported, ""},
+		"the data of another test": {of(loseReply, both, ran(Clean, quotes).with(refused), both), Odd, ""},
+		"a crash":                  {of(request.KillCaller, wentOn), Reported, ""},
+		"a retry after a crash":    {of(request.KillCaller, retried, ran(Clean), retried), Wrong, ""},
+		"a retry after no work":    {of(lose, retried, retried), Odd, ""},
+	})
+}
+
+func TestDecide_AfterADelay(t *testing.T) {
+	const late = request.LateReply
+	unsent, missing := suite.Failure{Test: "mail", Assertion: "none has come"}, Facts{Missing: []string{"the mail"}}
+	waited, killed := ran(Faulty, unsent), ran(Faulty).but(func(r *Run) { r.Passed = false })
+	slowed := waited.with(Facts{Slowed: Delay{Call: "POST /orders"}})
+	withJobs := func(runs ...Run) Record { return Record{Action: request.Lose, HasJobs: true, Runs: runs} }
+	wantDecisions(t, map[string]decision{
+		"a slow call":        {of(late, slowed), Undecided, SlowCall},
+		"an impatient test":  {of(late, slowed, ran(SlowCall, unsent)), Late, ""},
+		"a patient test":     {of(late, slowed, ran(SlowCall), slowed), Wrong, ""},
+		"the control misses": {of(late, slowed, Run{Role: SlowCall, Passed: true}, slowed), Odd, ""},
+		"a job":              {withJobs(waited), Undecided, Stalled},
+		"a late job":         {withJobs(waited, ran(Stalled, unsent)), Late, ""},
+		"a lost job":         {withJobs(waited.with(missing), ran(Stalled, unsent)), Lost, ""},
+		"no wait for a job":  {withJobs(waited, ran(Stalled), waited), Wrong, ""},
+		"no end":             {withJobs(killed), Late, ""},
+		"no end, and no job": {withJobs(killed.with(missing)), Lost, ""},
+	})
+}

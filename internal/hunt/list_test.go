@@ -31,6 +31,9 @@ func (w world) list(t *testing.T) *huntfolder.Folder {
 	return folder
 }
 
+// oneCopy lets neighbours on the list share a round.
+func oneCopy(o *hunt.Options) { o.Parallel = 1 }
+
 func doubtAt(summary string, requests ...string) bug {
 	b := bugAt(summary, requests...)
 	b.Verdict = check.Unknown
@@ -55,6 +58,8 @@ func TestList_ASoundSystemSurvivesAll(t *testing.T) {
 }
 
 func TestList_NamesEachCulprit(t *testing.T) {
+	unsent := bugAt("unsent", receipt)
+	unsent.Gists = []string{"books: unsent"} // as a test command has them
 	for name, c := range map[string]struct {
 		world
 		want []string
@@ -63,7 +68,7 @@ func TestList_NamesEachCulprit(t *testing.T) {
 		"among all faults":        {world{bugs: []bug{bugAt("twice", commit)}, faults: []string{}}, []string{commitLost}},
 		"that shows only late":    {world{bugs: []bug{bugAt("twice", commit)}, isLate: true}, []string{commitLost}},
 		"two with one symptom":    {world{bugs: []bug{bugAt("twice", charge), bugAt("twice", commit)}}, []string{commitLost, chargeLost}},
-		"two on one link":         {world{bugs: []bug{bugAt("twice", charge), bugAt("unsent", receipt)}}, []string{chargeLost, receiptLost}},
+		"two on one link":         {world{bugs: []bug{bugAt("twice", charge), unsent}}, []string{chargeLost, receiptLost}},
 		"in the words of a doubt": {world{bugs: []bug{doubtAt("twice", charge), bugAt("twice", receipt)}}, []string{receiptLost}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -76,7 +81,7 @@ func TestList_NamesEachCulprit(t *testing.T) {
 }
 
 func TestList_TwoFaultsTogetherAccuseNeither(t *testing.T) {
-	h := wantList(t, world{bugs: []bug{bugAt("twice", charge, commit)}}.list(t), check.Fail, checklist.Failed)
+	h := wantList(t, world{bugs: []bug{bugAt("twice", charge, commit)}, change: oneCopy}.list(t), check.Fail, checklist.Failed)
 	if len(h.Failures) != 1 || h.Failures[0].Failure.Smallest == nil {
 		t.Errorf("the failures are %+v", h.Failures)
 	}
@@ -84,14 +89,14 @@ func TestList_TwoFaultsTogetherAccuseNeither(t *testing.T) {
 
 func TestList_ADoubtThatRecursIsNoPass(t *testing.T) {
 	wantList(t, world{bugs: []bug{doubtAt("slow", charge)}}.list(t), check.Unknown, checklist.Unjudged, chargeLost)
-	h := wantList(t, world{bugs: []bug{doubtAt("slow", charge, receipt)}}.list(t), check.Unknown, checklist.Unjudged)
+	h := wantList(t, world{bugs: []bug{doubtAt("slow", charge, receipt)}, change: oneCopy}.list(t), check.Unknown, checklist.Unjudged)
 	if len(h.InDoubt) != 1 {
 		t.Errorf("after two faults together, the doubts are %+v", h.InDoubt)
 	}
 }
 
 func TestList_ADoubtThatDoesNotRecurIsAWarning(t *testing.T) {
-	w := world{bugs: []bug{doubtAt("slow", charge)}, shown: new(atomic.Bool)}
+	w := world{bugs: []bug{doubtAt("slow", charge)}, shown: new(atomic.Bool), change: oneCopy}
 	h := wantList(t, w.list(t), check.Pass, checklist.Unjudged)
 	var ending strings.Builder
 	if err := h.WriteEnding(&ending); err != nil || strings.Count(ending.String(), "slow; no single fault") != 1 {
@@ -131,6 +136,19 @@ func TestList_ASystemThatFailsWithoutFaultsAccusesNone(t *testing.T) {
 	h, err := huntpage.Read(world{bugs: []bug{bugAt("always")}}.list(t))
 	if err != nil || h.Verdict != check.Fail || h.Failures[0].Failure.Item != "" {
 		t.Errorf("%v: %+v", err, h)
+	}
+}
+
+func TestList_EndsIfAFinalCheckAlsoFailsInTheControl(t *testing.T) {
+	w := world{bugs: []bug{bugAt("always")}, isLate: true, change: func(o *hunt.Options) { o.Control = true }}
+	h, err := huntpage.Read(w.list(t))
+	if err != nil || h.Verdict != check.Fail || h.Checklist.Count(checklist.Untried) == 0 {
+		t.Fatalf("%v: %+v", err, h)
+	}
+	for _, f := range h.Failures {
+		if f.Control == nil || f.Control.Outcome != runfolder.WithoutFaults {
+			t.Errorf("%s has the control %+v", f.Cause, f.Control)
+		}
 	}
 }
 
@@ -252,7 +270,7 @@ func TestList_IsShownAsText(t *testing.T) {
 
 func TestList_CountsTheTimeAfterItsLastRun(t *testing.T) {
 	folder := listFolder(t, 1, 1)
-	took := world{bugs: []bug{bugAt("twice", charge, commit)}}.hunt(t, folder)
+	took := world{bugs: []bug{bugAt("twice", charge, commit)}, change: oneCopy}.hunt(t, folder)
 	if h := wantList(t, folder, check.Fail, checklist.Failed); h.Checklist.Seconds != took.Seconds() {
 		t.Errorf("the list took %v, and says %v s", took, h.Checklist.Seconds)
 	}

@@ -141,7 +141,8 @@ func (w world) showsBugs() bool { return w.shown == nil || !w.shown.Swap(true) }
 
 // next asks for more steps as the runner does, and returns nil if the run is over.
 func (s *shop) next(ctx context.Context, spec trial.Spec, done int) (*plan.Plan, error) {
-	if spec.NextRound == nil {
+	isDamaged := !s.isLate && s.judge(s.faults).Result.Verdict != check.Pass
+	if spec.NextRound == nil || (isDamaged && len(s.faults) == 0) {
 		return nil, nil
 	}
 	if spec.Stepwise {
@@ -149,7 +150,6 @@ func (s *shop) next(ctx context.Context, spec trial.Spec, done int) (*plan.Plan,
 			return p, nil
 		}
 	}
-	isDamaged := !s.isLate && s.judge(s.faults).Result.Verdict != check.Pass
 	if isDamaged || sleep.For(ctx, checkTime) != nil {
 		return nil, nil
 	}

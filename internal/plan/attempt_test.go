@@ -19,7 +19,7 @@ func TestParse_AttemptsAndCalls(t *testing.T) {
 		"request: {call: GET /, then: close-idle}":                         "call: no test causes",
 		"request: {then: lose, call: " + strings.Repeat("x", 5000) + "}":   "call: has more than",
 	} {
-		p, err := Parse("f", []byte("name: x\ndescription: x\ntimeline: [{"+step+"}]"))
+		p, err := Parse("f", []byte("name: x\ndescription: x\nexpect: {ok: {get: 1}}\ntimeline: [{"+step+"}]"))
 		isAccepted := want == "" && err == nil && HasAttempt(p)
 		isRefused := want != "" && err != nil && strings.Contains(err.Error(), want)
 		if !isAccepted && !isRefused {

@@ -66,7 +66,7 @@ func TestBaseline_Compare(t *testing.T) {
 		"POST=404 !-pay":               {Evidence: shows("404", 0, false), Rejection: "`POST` got 404"},
 		"POST=302 !-pay":               {Evidence: shows("302", 0, false), Rejection: "`POST` got 302"},
 		"POST=201 !pay GET=404":        {Evidence: once},
-		"POST=503 !-pay POST=201 pay":  {Evidence: failed, Refusals: refusal, IsOvercome: true, RepeatsWrite: true},
+		"POST=503 !-pay POST=201 pay":  {Evidence: failed, Refusals: refusal, IsOvercome: true, RepeatsWrite: true, Slowed: Delay{"POST", 2, time.Second}},
 		"GET=503 POST=201 !pay":        {Evidence: once, Refusals: refusal, IsDisturbed: true},
 		"POST=201~~ !pay GET=200~":     {Evidence: once, Slowed: Delay{Call: "POST", Nth: 1, Took: 4 * time.Second}},
 		"POST=201 &!pay &pay":          {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}},

@@ -15,7 +15,9 @@ func (run Run) with(f Facts) Run {
 	run.Facts = f
 	for _, text := range f.Refusals {
 		run.Try.Errors = append(run.Try.Errors, text)
-		if !f.IsOvercome {
+		if f.IsOvercome {
+			run.Try.Retried++
+		} else {
 			run.Try.Stops = append(run.Try.Stops, suite.Stop{Error: text, Refused: true})
 		}
 	}

@@ -253,6 +253,35 @@ func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
 	})
 }
 
+func TestDriver_EndsAndTicksNoWrongResultOfAnErraticSystem(t *testing.T) {
+	o := optionsOf(t)
+	items := lostReplies(6)
+	for n := range items[:3] {
+		items[n].Sites = append(items[n].Sites, checklist.Site{Request: items[n].Aim.Name, Call: "POST /shared", Times: 2})
+	}
+	traits := rapid.SampledFrom([]trait{sound, sound, sound, masked, missed, undecided, odd, wrong, damages, warns, warnsLate})
+	rapid.Check(t, func(rt *rapid.T) {
+		o.Copies = rapid.IntRange(1, 3).Draw(rt, "copies")
+		o.BusyCopies = o.Copies
+		w := newWorld(t, o, items, nil)
+		w.t = rt
+		w.pick = func(choices int) int { return rapid.IntRange(0, choices-1).Draw(rt, "next") }
+		timeFor, wasWrong := 60-rapid.IntRange(0, 59).Draw(rt, "less time"), map[string]bool{}
+		w.traitOf = func(one checklist.Try) trait {
+			is := traits.Draw(rt, fmt.Sprint(one.Step, one.Site, one.Nth))
+			wasWrong[one.Name()] = wasWrong[one.Name()] || is == wrong
+			w.terms.IsLate = len(w.made) >= timeFor
+			return is
+		}
+		for _, e := range w.finish().Entries() {
+			isForgotten := e.Standing == checklist.Untried && !w.terms.IsLate
+			if isForgotten || (wasWrong[e.Name()] && e.Standing == checklist.Survived) {
+				rt.Fatalf("%s has %+v", e.Name(), e.Outcome)
+			}
+		}
+	})
+}
+
 // BenchmarkDriver hands out a whole list.
 func BenchmarkDriver(b *testing.B) {
 	o := optionsOf(b)

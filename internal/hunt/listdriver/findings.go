@@ -88,10 +88,11 @@ func (r *round) confirm() error {
 		o := checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: trial.SightingsOf(symptoms)}
 		return errors.Join(r.keep(one, o), r.run.Discard())
 	}
-	o := checklist.Outcome{Standing: checklist.Failed, Text: news[0].Summary, Bug: bugOf(one, news[0]), Sightings: trial.SightingsOf(symptoms)}
+	o := checklist.Outcome{Standing: checklist.Failed, Text: news[0].Summary, Bug: bugOf(one, news[0])}
 	var err error
 	if found := d.findingOf(o.Bug); found != nil {
 		o.Cause = found.Cause
+		o.Sightings = trial.SightingsOf(symptoms) // the finding has only those of its own fault
 		err = r.run.Discard()
 	} else {
 		o.Cause, err = r.run.KeepFinding(r.asMade(one), news[0])

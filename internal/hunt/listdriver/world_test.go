@@ -229,7 +229,7 @@ func (r *run) KeepFor(i checklist.Item, _ *plan.Plan, o checklist.Outcome) (chec
 }
 
 func (r *run) Record(result runfolder.Result, _ []trial.Doubt) error {
-	if len(r.news(r.Symptoms(result))) > 0 {
+	if result.Verdict == check.Fail && len(r.news(r.Symptoms(result))) > 0 {
 		r.failedRounds++
 	}
 	return r.Discard()

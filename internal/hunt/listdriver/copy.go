@@ -185,17 +185,20 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 	if err := c.d.closeSearches(false); err != nil {
 		return nil, err
 	}
-	return c.grow(append([]plan.Step{{Action: step.NewCheckpoint()}}, steps...))
+	return c.grow(append([]plan.Step{{Name: fmt.Sprint("checkpoint-", c.rounds), Action: step.NewCheckpoint()}}, steps...))
 }
 
+// grow checks only the new steps, because that is slow for a long plan. They all have names, and refer to no earlier one.
 func (c *Copy) grow(steps []plan.Step) (*plan.Plan, error) {
 	grown := *c.plan
-	grown.Timeline = slices.Concat(grown.Timeline, steps)
+	grown.Timeline = steps
 	checked, err := grown.Checked()
-	if err == nil {
-		c.plan = checked
+	if err != nil {
+		return nil, err
 	}
-	return checked, err
+	grown.Timeline = slices.Concat(c.plan.Timeline, checked.Timeline)
+	c.plan = &grown
+	return c.plan, nil
 }
 
 // readAttempts acts on those that have ended since the last look.

@@ -31,14 +31,18 @@ func lostReplies(count int) (all []checklist.Item) {
 }
 
 func TestDriver_MakesEachFaultOfASoundSystemOnce(t *testing.T) {
-	o, shown := optionsOf(t), 0
-	o.Judged = func(row []checklist.Entry) { shown += len(row) }
-	items := itemsOf(o, checklisttest.Shop()...)
-	items[1].NeedsOneClient = true
-	w := newWorld(t, o, items, nil).finish()
-	w.want(checklist.Survived)
-	if len(w.made) != len(items) || shown != len(items) || w.tried != len(items) {
-		t.Errorf("of %d faults, %d were made, %d shown and %d counted", len(items), len(w.made), shown, w.tried)
+	records, runs := checklisttest.SuiteRuns(3, checklisttest.Shop()...)
+	for _, ofSuite := range [][]checklist.Span{runs, nil} {
+		o, shown := optionsOf(t), 0
+		o.Judged = func(row []checklist.Entry) { shown += len(row) }
+		items, _ := checklist.List(checklisttest.Source(o.Drawer, records, ofSuite))
+		items[1].NeedsOneClient = true
+		w := newWorld(t, o, items, nil).finish()
+		w.want(checklist.Survived)
+		if len(w.made) != len(items) || shown != len(items) || w.tried != len(items) {
+			t.Errorf("of %d faults, %d were made, %d shown and %d counted", len(items), len(w.made), shown, w.tried)
+		}
+		w.wantValidPlans()
 	}
 }
 
@@ -215,6 +219,9 @@ func mayHave(e checklist.Entry, is trait) bool {
 }
 
 func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	o := optionsOf(t)
 	renewal := [][]request.Record{
 		checklisttest.Connection("clients", "api", "POST /renewals"), checklisttest.Connection("api", "pay", "POST /charges", "POST /charges"),
@@ -247,6 +254,7 @@ func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
 				rt.Fatalf("%s has %+v after %q", e.Name(), e.Outcome, w.made)
 			}
 		}
+		w.wantValidPlans()
 		if w.failedRounds > 0 {
 			rt.Fatalf("a failure has no fault after %q", w.made)
 		}
@@ -254,6 +262,9 @@ func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
 }
 
 func TestDriver_EndsAndTicksNoWrongResultOfAnErraticSystem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	o := optionsOf(t)
 	items := lostReplies(6)
 	for n := range items[:3] {

@@ -2,6 +2,7 @@ package listdriver
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -147,7 +148,7 @@ func (r *run) goOn() {
 	r.done = len(timeline)
 	r.look.Result = trialtest.Finding(r.found...).Result
 	r.look.Result.Warnings = r.warnings
-	grown, err := r.copy.Continue(r.look, r.terms) // it checks each plan
+	grown, err := r.copy.Continue(r.look, r.terms)
 	r.must(err)
 	if grown == nil {
 		r.running = slices.DeleteFunc(r.running, func(other *run) bool { return other == r })
@@ -249,6 +250,20 @@ func (r *run) Discard() error {
 func (r *run) demandOpen() {
 	if r.isClosed {
 		r.t.Fatalf("a run is used after it was closed")
+	}
+}
+
+// wantValidPlans demands that each plan is the same after it was written and read.
+func (w *world) wantValidPlans() {
+	for _, r := range w.runs {
+		read, err := r.copy.Plan().Checked()
+		w.must(err)
+		before, beforeErr := r.copy.Plan().Marshal()
+		after, afterErr := read.Marshal()
+		w.must(errors.Join(beforeErr, afterErr))
+		if !slices.Equal(before, after) {
+			w.t.Fatalf("%s\nhas become\n%s", before, after)
+		}
 	}
 }
 

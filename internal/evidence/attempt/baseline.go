@@ -11,6 +11,8 @@ type Baseline struct {
 	last   *Traffic
 	stable map[Route]int // the effects of which each run has equally many
 
+	polls map[Route]int // background requests that have found nothing; how often they find something is chance
+
 	writes map[string]int           // the accepted calls of all runs, by name
 	jobs   map[string]map[Route]int // the background effects that have followed those
 }
@@ -19,10 +21,12 @@ type Baseline struct {
 func NewBaseline(runs []*Traffic) *Baseline {
 	b := &Baseline{last: runs[len(runs)-1], writes: map[string]int{}, jobs: map[string]map[Route]int{}}
 	b.stable = b.last.count(Work.isEffect)
+	b.polls = map[Route]int{}
 	var writes []Call
 	for _, t := range runs {
+		maps.Copy(b.polls, t.count(Work.isPoll))
 		counts := t.count(Work.isEffect)
-		maps.DeleteFunc(b.stable, func(r Route, n int) bool { return counts[r] != n })
+		maps.DeleteFunc(b.stable, func(r Route, n int) bool { return counts[r] != n || b.polls[r] > 0 })
 		writes = append(writes, t.acceptedWrites()...)
 	}
 	slices.SortFunc(writes, func(x, y Call) int { return cmp.Compare(x.Sent, y.Sent) })
@@ -76,10 +80,10 @@ func (b *Baseline) Missing(t *Traffic) (names []string) {
 		}
 	}
 	ofCalls := b.last.count(func(w Work) bool { return w.isEffect() && !w.isJob() })
-	jobs, all := t.count(Work.isJob), t.count(Work.isEffect)
+	jobs, all, polls := t.count(Work.isJob), t.count(Work.isEffect), t.count(Work.isPoll)
 	for route, n := range due {
 		done := max(jobs[route], all[route]-ofCalls[route]) // a job may have fallen within a call
-		if done < int(n+rounding) {
+		if done < int(n+rounding) && b.polls[route]+polls[route] == 0 {
 			names = append(names, route.String())
 		}
 	}

@@ -63,7 +63,7 @@ func (f *Facts) noteRefusal(c Call, later []Call, began int64) {
 	}
 	f.IsDisturbed = f.IsDisturbed || c.Ended < began
 	next := slices.IndexFunc(later, func(other Call) bool { return !other.Unsent })
-	isRepeated := next >= 0 && later[next].Name == c.Name && later[next].Sum == c.Sum
+	isRepeated := next >= 0 && c.Sum != 0 && later[next].Name == c.Name && later[next].Sum == c.Sum
 	waitsToRepeat := c.Unsent && next >= 0 && len(f.Refusals) > 1
 	f.IsOvercome = f.IsOvercome && (isRepeated || waitsToRepeat)
 	f.RepeatsWrite = f.RepeatsWrite || (isRepeated && c.Writes)

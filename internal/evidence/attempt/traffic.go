@@ -14,7 +14,7 @@ const mostRequests = 100_000
 type Call struct {
 	suite.Request
 	Answer string // see [Evidence]
-	Sum    uint64 // equal for equal requests
+	Sum    uint64 // equal for equal requests; 0: it has no identifier, so the next test may send just the same
 	nth    int    // of the calls with its name
 }
 
@@ -37,6 +37,8 @@ type Work struct {
 func (w Work) isEffect() bool { return w.Writes && w.IsDone && !w.IsEmpty }
 
 func (w Work) isJob() bool { return w.isEffect() && w.Call == request.NoCall }
+
+func (w Work) isPoll() bool { return w.IsEmpty && w.Call == request.NoCall }
 
 // Traffic is the requests of one run of the suite, and the background work after it. Its zero value is ready for use.
 type Traffic struct {

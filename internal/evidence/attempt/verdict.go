@@ -24,11 +24,14 @@ const (
 	Late       Outcome = "late"       // a test has given up waiting, and all work was done in time
 	Lost       Outcome = "lost"       // a test has given up waiting for work that was never done
 	Odd        Outcome = "odd"        // a test has failed in a way that proves no bug, but deserves a look
-	Wrong      Outcome = "wrong"      // a test has got a wrong result with the fault, both times, and in no control
+	Wrong      Outcome = "wrong"      // a test has got a wrong result twice with the fault, and in no control
 )
 
 // calmRuns is how often the suite runs without a fault to show that a test is flaky.
 const calmRuns = 5
+
+// mostRepeats is how often a fault is made again until its failure recurs.
+const mostRepeats = 3
 
 // Verdict is the outcome of an attempt with its reasons.
 type Verdict struct {
@@ -207,17 +210,21 @@ func (v Verdict) lateOrLost() Verdict {
 	return v.is(Lost, "this work was not done within the time for recovery: "+strings.Join(v.Run.Missing, ", "))
 }
 
+// byRecurrence gives a failure further chances once it has proved to be no flake. Jobs can overtake each other, so a fault may hit another.
 func (r Record) byRecurrence(v Verdict, repeats []Run) Verdict {
 	if len(repeats) == 0 {
 		return v.is(Undecided, "").needs(Faulty)
 	}
-	recurring := v.without(func(f suite.Failure) bool { return !repeats[0].Try.Has(f) })
-	if len(recurring.Failures) > 0 && repeats[0].Hit {
-		return recurring
-	}
+	last := repeats[len(repeats)-1]
+	recurring := v.without(func(f suite.Failure) bool { return !last.Try.Has(f) })
 	v = v.is(Odd, "but that did not recur with the same fault")
-	if len(r.runsAs(Calm)) < calmRuns {
+	switch {
+	case len(recurring.Failures) > 0 && last.Hit:
+		return recurring
+	case len(r.runsAs(Calm)) < calmRuns:
 		return v.needs(Calm)
+	case len(repeats) < mostRepeats:
+		return v.needs(Faulty)
 	}
 	return v
 }

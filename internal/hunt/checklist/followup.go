@@ -21,7 +21,7 @@ func FollowUps(s Source, listed []Item, faults []check.Fault) []Item {
 	}
 	for _, one := range l.routes {
 		u := s.Survey.routes[one]
-		if u.effects == 0 || u.inStart || isListed[one] {
+		if u.effects == 0 || u.inStart || u.isStandIn || isListed[one] {
 			continue
 		}
 		trigger := triggerOf(u, faults)

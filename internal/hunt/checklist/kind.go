@@ -50,3 +50,6 @@ func (k Kind) HasInstrument() bool { return k.is(Power, LongPause) }
 
 // IsSlow reports whether the fault costs far more than a run of the suite.
 func (k Kind) IsSlow() bool { return k.restarts() || k == Dead }
+
+// Waits reports whether the fault takes seconds in which the processors have little to do.
+func (k Kind) Waits() bool { return k.is(Late, LateLogin, Dead, Forgotten, Paused, LongPause) }

@@ -78,7 +78,7 @@ func List(s Source) (items []Item, rare []string) {
 		l.addMigration(role.Name)
 	}
 	for _, one := range l.routes {
-		if u := s.Survey.routes[one]; u.effects > 0 && !u.inStart && !l.recurs(one, u.effects) && l.allowed[one.aim(request.LoseReply)] {
+		if u := s.Survey.routes[one]; u.effects > 0 && !u.inStart && !u.isStandIn && !l.recurs(one, u.effects) && l.allowed[one.aim(request.LoseReply)] {
 			rare = append(rare, one.String()+": "+one.name)
 		}
 	}

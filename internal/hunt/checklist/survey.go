@@ -44,6 +44,7 @@ type usage struct {
 	causes      []cause // the first few
 	unprompted  int     // requests that have followed no failure
 	inStart     bool    // it was also made during the start
+	isStandIn   bool    // a new connection sends it in place of another request
 	namesNoData bool    // see [request.Purpose]
 
 	occurrences  []occurrence
@@ -170,6 +171,7 @@ func (s *Survey) sessionOf(connection int) *session {
 // follow takes a request that has succeeded.
 func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isStart bool) {
 	p := protocols.Purpose(r.Kind)
+	u.isStandIn = p.StandsFor != ""
 	head := r.Kind
 	head.Name, _, _ = strings.Cut(r.Name, "; ") // several statements may begin with a BEGIN
 	isEmpty := r.Status == request.Empty

@@ -8,6 +8,7 @@ import (
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
@@ -64,48 +65,49 @@ func (c *course) holdOf(slow attempt.Delay) *fault.Request {
 // runStalled stops all background work at the moment of the fault. It goes on when the tests have had as long as under the fault, and the
 // one that waited has given up: an earlier end would let a retry through, and that test would see its effect twice.
 func (c *course) runStalled(ctx context.Context) error {
-	s, hold, err := c.beginUntilFault(ctx)
-	var job request.Hit
-	if s.strike != nil && c.wasInCall(s.strike.Hit()) {
-		s.strike.Release()
-	} else if s.strike != nil {
-		job = s.strike.Hit()
-	}
-	endStall := c.Stage.Cluster.LAN().Trap().Stall(job)
+	s, endStall, err := c.beginStalled(ctx)
 	enough := record.Monotonic() + int64(c.lasted)
 	hasGoneOn := func(t *attempt.Traffic) bool { return t.HasWrittenSince(enough) }
 	for err == nil && !s.isOver() && !c.Recorder.holds(hasGoneOn) {
 		err = sleep.For(ctx, lookPause)
 	}
-	endStall()
-	if hold != nil {
-		err = cmp.Or(err, c.end(ctx, hold))
-	}
+	err = cmp.Or(err, endStall())
 	<-s.over
 	c.conclude(ctx, s)
 	return err
 }
 
-// beginUntilFault starts the suite, and returns where the fault would act. A request there waits until the step "hold" is ended.
-func (c *course) beginUntilFault(ctx context.Context) (s *suiteRun, hold *plan.Step, err error) {
+// beginStalled starts the suite, and returns when background work has been stopped where the fault would act.
+func (c *course) beginStalled(ctx context.Context) (s *suiteRun, end func() error, err error) {
 	if r := requestOf(c.step); r.Then != "" && !actsAtRest(c.step) {
-		r.Then = c.delay()
-		r.For = 0
-		r.Times = 0
-		hold = c.controlWith(attempt.Stalled, r)
-		s, err = c.beginArmed(ctx, attempt.Stalled, hold)
-		return s, hold, err
+		return c.beginStalledAt(ctx, r)
 	}
 	s = c.begin(ctx, attempt.Stalled, func(*suiteRun) {})
 	if !actsAtRest(c.step) {
 		c.awaitMiddle(ctx, s)
 	}
 	s.struck = record.Monotonic()
-	return s, nil, nil
+	endStall := c.Stage.Cluster.LAN().Trap().Stall(nil, false)
+	return s, func() error {
+		endStall()
+		return nil
+	}, nil
 }
 
-// wasInCall tells a request for which a call waits from a job, which can fall within a call by chance.
-func (c *course) wasInCall(hit request.Hit) bool {
-	route := attempt.Route{From: c.Recorder.services[hit.Caller], To: c.Recorder.services[hit.Callee], Name: hit.Name}
-	return hit.Call != request.NoCall && (requestOf(c.step).IsInCall() || !c.baseline.IsJob(route))
+// beginStalledAt holds the request of the fault, too, unless a call waits for it.
+func (c *course) beginStalledAt(ctx context.Context, r fault.Request) (s *suiteRun, end func() error, err error) {
+	isJob := !r.IsInCall() && c.baseline.IsJob(attempt.Route{From: r.From.String(), To: r.To.String(), Name: r.Name})
+	r.Then = c.delay()
+	r.For = 0
+	r.Times = 0
+	hold := c.controlWith(attempt.Stalled, r)
+	endStall := func() {}
+	s, err = c.beginArmed(ctx, attempt.Stalled, hold, func(set *trap.Set) { endStall = c.Stage.Cluster.LAN().Trap().Stall(set, isJob) })
+	if s.strike != nil && s.strike.Hit().Call != request.NoCall && !isJob {
+		s.strike.Release()
+	}
+	return s, func() error {
+		endStall()
+		return c.end(ctx, hold)
+	}, err
 }

@@ -57,7 +57,7 @@ func (c *course) runWithFault(ctx context.Context, role attempt.Role, st *plan.S
 	case actsAtRest(st):
 		s, err = c.runAfter(ctx, role, st)
 	case requestOf(st).Then != "":
-		s, err = c.beginArmed(ctx, role, st)
+		s, err = c.beginArmed(ctx, role, st, func(*trap.Set) {})
 	default:
 		s = c.begin(ctx, role, func(*suiteRun) {})
 		c.awaitMiddle(ctx, s)
@@ -126,11 +126,12 @@ func (c *course) end(ctx context.Context, st *plan.Step) error {
 	return c.Step(ctx, &plan.Step{Name: st.Name + "-end", Action: new(fault.Heal(st.Name))})
 }
 
-// beginArmed starts the suite as soon as the step waits for its request. It returns when the step has ended.
-func (c *course) beginArmed(ctx context.Context, role attempt.Role, st *plan.Step) (s *suiteRun, err error) {
+// beginArmed starts the suite as soon as the step waits for its request, and "prepare" has returned. It returns when the step has ended.
+func (c *course) beginArmed(ctx context.Context, role attempt.Role, st *plan.Step, prepare func(*trap.Set)) (s *suiteRun, err error) {
 	var armed *trap.Set
 	c.Stage.Armed = func(set *trap.Set) <-chan struct{} {
 		armed = set
+		prepare(set)
 		s = c.begin(ctx, role, func(s *suiteRun) { c.awaitStrike(ctx, s, set) })
 		return s.over
 	}

@@ -86,7 +86,10 @@ func (r *Recorder) Observe(one request.Record) {
 }
 
 func (r *Recorder) callOf(one request.Record) attempt.Call {
-	c := attempt.Call{Request: r.reader.ReadCall(one), Answer: cmp.Or(one.Status, "ok"), Sum: request.ValuesOf(&one).Sum}
+	c := attempt.Call{Request: r.reader.ReadCall(one), Answer: cmp.Or(one.Status, "ok")}
+	if values := request.ValuesOf(&one); len(values.Asked) > 0 {
+		c.Sum = values.Sum
+	}
 	if c.Error != "" {
 		_, answer, _ := strings.Cut(c.Error, " to "+one.To+" got ")
 		c.Answer = cmp.Or(answer, "no reply")

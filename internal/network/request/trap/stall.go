@@ -9,14 +9,15 @@ import (
 
 // stall holds the background work of all services.
 type stall struct {
-	like  request.Hit
-	holds []*Strike
+	after   *Set // may be nil
+	isOfJob bool
+	holds   []*Strike
 }
 
-// Stall holds each request that belongs to no call of the clients, until end is called. It also holds those that are like a hit, because
-// the retry of a job can fall within a call.
-func (t *Trap) Stall(like request.Hit) (end func()) {
-	s := &stall{like: like}
+// Stall holds each request that belongs to no call of the clients, until end is called. With a set, that begins when its first rule strikes.
+// "isOfJob" says that this rule hits background work, whose retry is then held even if it falls within a call.
+func (t *Trap) Stall(after *Set, isOfJob bool) (end func()) {
+	s := &stall{after: after, isOfJob: isOfJob}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.stall = s
@@ -35,7 +36,14 @@ func (s *stall) hold(m request.Moment) *Strike {
 	if s == nil || m.Reply || m.Idle > 0 || m.From == record.Clients {
 		return nil
 	}
-	isRetry := m.From == s.like.Caller && (m.Name == s.like.Name || slices.Contains(m.Formerly.All(), s.like.Name))
+	isRetry := false
+	if s.after != nil {
+		first := s.after.rules[0]
+		if first.strike == nil {
+			return nil
+		}
+		isRetry = s.isOfJob && slices.Contains(first.From, m.From) && first.names(m)
+	}
 	if m.Call != request.NoCall && !isRetry {
 		return nil
 	}

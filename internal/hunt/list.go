@@ -3,6 +3,7 @@ package hunt
 import (
 	"cmp"
 	"hash/fnv"
+	"math"
 	"slices"
 	"time"
 
@@ -44,17 +45,17 @@ func (h *Hunt) openList() error {
 	return err
 }
 
-// newDriver keeps one copy busy for each processor, and one more for the faults that wait, unless the user has chosen a number.
-// Load scripts mostly wait.
+// newDriver takes a suite to keep one processor busy, unless the user has chosen the number of runs. Load scripts mostly wait.
 func (h *Hunt) newDriver(earlier []checklist.Entry) *listdriver.Driver {
 	o := listdriver.Options{
 		Drawer: h.o.Drawer, Copies: h.o.Parallel, BusyCopies: h.o.Parallel, First: h.o.First, OnlyList: h.o.OnlyList, HalveFor: h.o.ShrinkFor,
 		IsKnown: h.known, Suspected: h.o.Suspected, Judged: h.o.Judged,
 	}
 	if h.o.Idle != nil {
+		o.Copies = math.MaxInt // a suspect gets a further run
 		o.BusyCopies = mostTimesParallel * h.o.Parallel
 		if system.HasSuite(h.system) {
-			o.BusyCopies = min(h.o.Parallel, h.o.Parallel/2+1)
+			o.BusyCopies = max(1, h.o.Parallel/2)
 		}
 	}
 	if o.Suspected == nil {
@@ -192,7 +193,9 @@ func (h *Hunt) showList(p *Progress) {
 	if !h.list.isMade() {
 		return
 	}
-	now := h.list.driver.Progress(h.terms().Timing)
+	timing := h.terms().Timing
+	timing.Suite = seconds(h.list.stored.Pass) // as on a processor of its own
+	now := h.list.driver.Progress(timing)
 	p.Listed = now.Faults
 	p.ListedLeft = now.Faults - now.Tried
 	p.ListedRest = now.Rest / time.Duration(max(1, h.o.Parallel/2))

@@ -69,6 +69,16 @@ func (h *Hunt) search(ctx context.Context) error {
 			return err
 		})
 	}
+	if h.o.Idle != nil && h.list != nil { // the copies of a list last long, and a finding should not wait for their end
+		group.Go(func() (err error) {
+			for err == nil && sleep.For(adding, listPause) == nil {
+				if h.hasSuspect() && h.Progress().UnderWay >= h.o.Parallel {
+					err = runOne()
+				}
+			}
+			return err
+		})
+	}
 	var extra atomic.Int64 // runs beyond Parallel, also while they wait for their start
 	for h.o.Idle != nil && h.o.Idle(adding) == nil && goesOn() {
 		areAllBusy := h.Progress().UnderWay >= h.o.Parallel // otherwise a start is waiting

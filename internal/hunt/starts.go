@@ -86,7 +86,7 @@ func (s *starts) notePass(pass time.Duration) {
 func (s *starts) await(ctx context.Context, goesOn func() bool, left func() time.Duration) *turn {
 	for idleLooks := 0; goesOn(); {
 		isUrgent := s.isUrgent != nil && s.isUrgent()
-		if t := s.take(isUrgent || idleLooks >= roomyLooks, left()); t != nil {
+		if t := s.take(idleLooks >= roomyLooks, isUrgent, left()); t != nil {
 			return t
 		}
 		before, began := s.busySoFar(), time.Now()
@@ -101,7 +101,7 @@ func (s *starts) await(ctx context.Context, goesOn func() bool, left func() time
 	return nil
 }
 
-func (s *starts) take(isIdle bool, left time.Duration) *turn {
+func (s *starts) take(isIdle, isUrgent bool, left time.Duration) *turn {
 	const leastStarts = 2 // of time that must be left
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -111,7 +111,7 @@ func (s *starts) take(isIdle bool, left time.Duration) *turn {
 	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.firstShare <= mostShares
 	fits := s.starting == 0 || fitsBeside
 	isCrowded := s.staysBusy && float64(s.starting+s.running+1)*max(s.firstShare, s.share) > mostSlowdown
-	hasRoom := s.cost > 0 && fits && !isCrowded && isIdle && left > leastStarts*s.cost
+	hasRoom := s.cost > 0 && fits && (isUrgent || (!isCrowded && isIdle && left > leastStarts*s.cost))
 	if !isAlone && !isCheap && !hasRoom {
 		return nil
 	}

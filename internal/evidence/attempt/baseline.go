@@ -24,9 +24,9 @@ func NewBaseline(runs []*Traffic) *Baseline {
 	b.polls = map[Route]int{}
 	var writes []Call
 	for _, t := range runs {
-		maps.Copy(b.polls, t.count(Work.isPoll))
+		b.LearnPolls(t)
 		counts := t.count(Work.isEffect)
-		maps.DeleteFunc(b.stable, func(r Route, n int) bool { return counts[r] != n || b.polls[r] > 0 })
+		maps.DeleteFunc(b.stable, func(r Route, n int) bool { return counts[r] != n })
 		writes = append(writes, t.acceptedWrites()...)
 	}
 	slices.SortFunc(writes, func(x, y Call) int { return cmp.Compare(x.Sent, y.Sent) })
@@ -37,6 +37,12 @@ func NewBaseline(runs []*Traffic) *Baseline {
 		b.learnJobs(t, writes)
 	}
 	return b
+}
+
+// LearnPolls takes a run that has passed. A blocking pop finds nothing only when the suite rests for long enough.
+func (b *Baseline) LearnPolls(t *Traffic) {
+	maps.Copy(b.polls, t.count(Work.isPoll))
+	maps.DeleteFunc(b.stable, func(r Route, _ int) bool { return b.polls[r] > 0 })
 }
 
 // learnJobs puts each background effect down to the last write before it.

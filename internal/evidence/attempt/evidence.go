@@ -8,6 +8,8 @@ type Evidence struct {
 	// Usual is 0 if they cannot be counted.
 	Done  int `json:"done,omitempty"`
 	Usual int `json:"usual,omitempty"`
+	// IsSeries means that the fault has hit many requests. There is no other evidence then.
+	IsSeries bool `json:"series,omitempty"`
 	// IsWrite means that the request may change data.
 	IsWrite bool `json:"write,omitempty"`
 	// IsMasked means that the call was answered as usual, although the services have not done the usual work.

@@ -73,13 +73,13 @@ func (f *Facts) noteRefusal(c Call, later []Call, began int64) {
 func (b *Baseline) slowed(t *Traffic, began int64) (slowest Delay) {
 	var most, sum, usual time.Duration
 	for _, c := range t.calls {
-		before, _ := b.last.counterpart(c)
+		before, isPlanned := b.last.counterpart(c)
 		delay := time.Duration((c.Ended - c.Sent) - (before.Ended - before.Sent))
 		if c.Ended < began || c.Unsent || delay < shortestDelay {
 			continue
 		}
 		sum += delay
-		if delay > most {
+		if delay > most && (isPlanned || most == 0) { // a control may not have the retry or the poll
 			most = delay
 			usual = time.Duration(before.Ended - before.Sent)
 			slowest = Delay{Call: c.Name, Nth: c.nth}

@@ -123,7 +123,7 @@ type Outcome struct {
 	Standing Standing `json:"standing,omitempty"`
 	Text     string   `json:"text,omitempty"`     // the symptom, or the reason and its remedy
 	Cause    string   `json:"cause,omitempty"`    // of the hunt's failure that it has shown, or would repeat
-	Bug      string   `json:"bug,omitempty"`      // equal for the faults that have shown the same failure
+	Bug      Bug      `json:"bug,omitzero"`       // of a failure
 	Folder   string   `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
 	Command  string   `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
 	Scenario string   `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run

@@ -40,7 +40,7 @@ func callOf(a checklist.Attempt) string {
 	switch {
 	case a.Evidence.Call != "":
 		return "`" + a.Evidence.Call + "`"
-	case a.Site.Request == "", hasMissed && a.Site.Call == "":
+	case a.Site.Request == "", a.Evidence.IsSeries, hasMissed && a.Site.Call == "":
 		return ""
 	case hasMissed && a.Site.Call != "none":
 		return "`" + a.Site.Call + "`"

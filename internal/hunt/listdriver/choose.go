@@ -33,10 +33,11 @@ func (d *Driver) hasOvertimeFor(t *task) bool {
 
 // nextPart returns the suspects that are tried next. A single one needs a new system.
 func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
-	parts, confirming := map[int][]*task{}, map[string]bool{}
+	parts := map[int][]*task{}
+	var confirming []checklist.Bug
 	for t := range d.openTasks() {
 		if t.isBusy && t.wrong != nil {
-			confirming[t.bug] = true
+			confirming = append(confirming, t.bug)
 		}
 		if t.part > 0 && !t.isBusy && (!terms.IsLate || d.hasOvertimeFor(t)) {
 			parts[t.part] = append(parts[t.part], t)
@@ -45,7 +46,7 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 	best := 0
 	for number, part := range parts {
 		needsNew := len(part) == 1 || slices.ContainsFunc(part, (*task).needsNewSystem)
-		waitsForTwin := part[0].wrong != nil && confirming[part[0].bug]
+		waitsForTwin := part[0].wrong != nil && slices.ContainsFunc(confirming, part[0].bug.Is)
 		if (isNewSystem || !needsNew) && !waitsForTwin {
 			best = max(best, number)
 		}
@@ -66,7 +67,7 @@ func (d *Driver) waiting(terms Terms) (all []*task) {
 		return nil
 	}
 	for t := range d.openTasks() {
-		if !t.isBusy && t.part == 0 && !slices.ContainsFunc(t.entry.tasks, d.isNewlyWrong) {
+		if !t.isBusy && t.part == 0 && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
 			all = append(all, t)
 		}
 	}
@@ -88,7 +89,10 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 		return part
 	}
 	all := d.waiting(terms)
-	if len(all) == 0 || len(d.copies) >= d.o.BusyCopies {
+	if d.busyBeside(nil) > d.o.BusyCopies {
+		all = slices.DeleteFunc(all, func(t *task) bool { return !t.entry.Kind.Waits() })
+	}
+	if len(all) == 0 {
 		return nil
 	}
 	special := slices.DeleteFunc(slices.Clone(all), func(t *task) bool { return !t.needsNewSystem() })
@@ -131,17 +135,35 @@ func (d *Driver) fits(round []*task, t *task) bool {
 	return len(round) < size && !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
 }
 
-// following returns the next task of a round on a running copy; none if the round is over.
-func (d *Driver) following(round []*task, terms Terms) []*task {
+// busyBeside counts the other copies whose present faults keep a processor busy.
+func (d *Driver) busyBeside(c *Copy) (n int) {
+	for _, other := range d.copies {
+		if other != c && (len(other.round) == 0 || !other.round[len(other.round)-1].Kind.Waits()) {
+			n++
+		}
+	}
+	return n
+}
+
+// following returns the next task of a round; none if that is over. While other copies use all processors, it prefers a fault that waits.
+func (c *Copy) following(round []*task, terms Terms) []*task {
+	d := c.d
 	if part := d.nextPart(terms, false); len(part) > 0 && len(round) == 0 {
 		return part
 	}
-	for _, t := range d.waiting(terms) {
-		if !t.needsNewSystem() && d.fits(round, t) {
-			return []*task{t}
-		}
+	all := d.waiting(terms)
+	fits := func(t *task) bool { return !t.needsNewSystem() && d.fits(round, t) }
+	at := -1
+	if d.busyBeside(c) >= d.o.BusyCopies {
+		at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind.Waits() && fits(t) })
 	}
-	return nil
+	if at < 0 {
+		at = slices.IndexFunc(all, fits)
+	}
+	if at < 0 {
+		return nil
+	}
+	return all[at : at+1]
 }
 
 // leaveOutSequels settles the items that begin with a fault that has failed by itself.

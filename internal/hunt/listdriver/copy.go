@@ -105,6 +105,7 @@ func (d *Driver) stepsOf(tries []*try, timing checklist.Timing) (steps []plan.St
 func (c *Copy) take(tasks []*task) []*try {
 	for _, t := range tasks {
 		t.isBusy = true
+		t.isRunning = true
 		c.tries++
 		one := checklist.Try{Item: t.item(), Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, Nth: t.Nth, IsPatient: t.tries > 0}
 		c.round = append(c.round, &try{Try: one, task: t})
@@ -147,10 +148,10 @@ func (c *Copy) Continue(look Look, terms Terms) (*plan.Plan, error) {
 		c.isRetiring = true
 		return nil, nil
 	}
-	if next := c.d.following(tasksOf(c.round), terms); len(next) > 0 && !c.isOfPart && !c.isStuck() {
+	if next := c.following(tasksOf(c.round), terms); len(next) > 0 && !c.isOfPart && !c.isStuck() {
 		return c.grow(c.d.stepsOf(c.take(next), terms.Timing))
 	}
-	if c.isInLastRound() || len(c.d.following(nil, terms)) == 0 {
+	if c.isInLastRound() || len(c.following(nil, terms)) == 0 {
 		c.isRetiring = true
 		return nil, nil
 	}
@@ -172,7 +173,7 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 	c.isChecking = false
 	c.d.hasOneRound = c.d.hasOneRound || !look.HasAllChecks
 	r := c.roundOf(look)
-	next := c.d.following(nil, terms)
+	next := c.following(nil, terms)
 	if c.d.hasOneRound || len(next) == 0 || !r.isClean() {
 		c.isRetiring = true
 		return nil, nil
@@ -208,6 +209,7 @@ func (c *Copy) readAttempts(look Look) {
 			continue
 		}
 		t := one.task
+		t.isRunning = false
 		t.isMade = slices.ContainsFunc(look.Faults, one.IsMadeBy)
 		at := slices.IndexFunc(look.Attempts, func(a attempt.Judged) bool { return a.Step == one.Step })
 		if at < 0 {

@@ -1,6 +1,7 @@
 package listdriver
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -12,7 +13,7 @@ import (
 // Options of a driver. All are required.
 type Options struct {
 	Drawer draw.Drawer
-	// Copies is how many can run at a time, and BusyCopies how many of these try faults that are no suspects.
+	// Copies is how many can run at a time, and BusyCopies how many keep all processors busy.
 	Copies, BusyCopies int
 	First              bool          // only the first finding matters
 	OnlyList           bool          // nothing follows the list
@@ -80,7 +81,11 @@ func (d *Driver) items() (all []checklist.Item) {
 // Entries returns all, in the order in which they were added.
 func (d *Driver) Entries() (all []checklist.Entry) {
 	for _, e := range d.entries {
-		all = append(all, e.stored())
+		stored := e.stored()
+		if e.Standing == checklist.Warned {
+			stored.Cause = cmp.Or(d.causeRepeatedBy(e), e.Cause)
+		}
+		all = append(all, stored)
 	}
 	return all
 }

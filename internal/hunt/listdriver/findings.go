@@ -6,24 +6,25 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
-	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
+	"whitewater/internal/plan"
 	"whitewater/internal/trial"
 )
 
-// bugOf says which faults have shown the same failure: those that one service handles within one call, and that make the same test fail.
-// Without a test, it takes the same place and what an entry of known findings would match.
-func bugOf(one *try, s trial.Symptom) string {
-	if a := one.judged; a != nil && a.Outcome == attempt.Wrong && a.Failures[0].Test != "" {
-		return strings.Join([]string{cmp.Or(one.Aim.From, one.Service), a.Run.Evidence.Call, a.Failures[0].Test}, ": ")
+// bugOf returns that of a try after which a symptom has shown.
+func bugOf(one *try, s trial.Symptom) checklist.Bug {
+	if a := one.judged; a != nil && one.isOdd() && len(a.Failures) > 0 && s.Check == plan.FindCommand {
+		f := a.Failures[0]
+		return checklist.Bug{Failed: cmp.Or(f.Test, f.Gist()), Place: cmp.Or(one.Aim.From, one.Service), Call: a.Run.Evidence.Call, Request: one.Aim.Name}
 	}
-	words := []string{one.Place}
+	words := []string{phrase.WithoutValues(s.Summary)}
 	for _, seen := range s.Sightings {
 		words = append(words, seen.Failed)
 	}
-	return strings.Join(words, ": ")
+	return checklist.Bug{Failed: strings.Join(words, "; "), Place: one.Place}
 }
 
 // news returns the symptoms that the user does not know.
@@ -32,13 +33,28 @@ func (d *Driver) news(all []trial.Symptom) []trial.Symptom {
 }
 
 // findingOf returns an entry that has failed with a bug; nil if none has.
-func (d *Driver) findingOf(bug string) *entry {
+func (d *Driver) findingOf(bug checklist.Bug) *entry {
 	for _, e := range d.entries {
-		if e.Standing == checklist.Failed && e.Bug == bug {
+		if e.Standing == checklist.Failed && e.Bug.Is(bug) {
 			return e
 		}
 	}
 	return nil
+}
+
+// causeRepeatedBy returns that of the finding which an entry has shown only as a warning; "" if there is none. A warning of a check, such
+// as that of a doubled write, repeats a finding if their faults leave the same request in the same state.
+func (d *Driver) causeRepeatedBy(warned *entry) string {
+	for _, e := range d.entries {
+		isAlike := e.Bug.Is(warned.Bug)
+		if warned.Bug == (checklist.Bug{}) {
+			isAlike = e.LeavesAs(warned.Aim)
+		}
+		if e.Standing == checklist.Failed && isAlike {
+			return e.Cause
+		}
+	}
+	return ""
 }
 
 // suspectWrong takes an attempt that has failed. It needs a new system, unless another fault has confirmed the same failure.
@@ -47,7 +63,7 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 	own := slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool { return !one.IsBehind(f) })
 	symptom := trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own)
 	t.bug = bugOf(one, symptom)
-	isAwaited := slices.ContainsFunc(slices.Collect(d.openTasks()), func(other *task) bool { return other.wrong != nil && other.bug == t.bug })
+	isAwaited := slices.ContainsFunc(slices.Collect(d.openTasks()), func(other *task) bool { return other.wrong != nil && other.bug.Is(t.bug) })
 	t.release()
 	t.wrong = &symptom
 	d.parts++
@@ -62,7 +78,7 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 // join puts the wrong results under a finding that are the same failure.
 func (d *Driver) join(found checklist.Outcome) {
 	for t := range d.openTasks() {
-		if t.bug == found.Bug && !t.isBusy && d.isNewlyWrong(t) {
+		if t.bug.Is(found.Bug) && !t.isBusy && d.isNewlyWrong(t) {
 			found.Text = t.wrong.Summary
 			found.Sightings = t.wrong.Sightings
 			d.explain(t.search, []trial.Symptom{*t.wrong}, true)
@@ -112,6 +128,7 @@ func (r *round) confirmKnown(one *try, first trial.Symptom) error {
 	switch {
 	case o.Standing == checklist.Known:
 		one.task.settle(o)
+		one.task.dropRepeats()
 		return r.run.Record(r.Result, nil)
 	case one.task.tries == 0: // it may have been chance
 		one.task.search = nil

@@ -123,6 +123,9 @@ func (r *round) conclude() error {
 	switch {
 	case r.isAlone && r.d.hasFailed(r.round[0]):
 		return r.confirm()
+	case r.isAlone && r.checks.Verdict == check.Pass && r.round[0].task.wrong != nil && r.round[0].task.tries == 0: // it may need a race
+		r.round[0].task.retry(checklist.Outcome{})
+		return r.run.Discard()
 	case r.checks.Verdict == check.Pass:
 		return r.concludePassed()
 	case r.hadWrongResult():

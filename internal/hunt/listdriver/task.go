@@ -33,11 +33,12 @@ type task struct {
 	outcome    checklist.Outcome
 	tries      int // that have not made or not judged it
 	isBusy     bool
+	isRunning  bool           // it is busy, and its steps have not ended
 	isMade     bool           // it is busy, and only waits for its checkpoint
 	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
 	search     *search        // the last that has made it a suspect; may be nil
 	wrong      *trial.Symptom // of its attempt, until that is confirmed
-	bug        string         // likewise: see [checklist.Outcome]
+	bug        checklist.Bug  // likewise
 }
 
 // recall returns an entry with the tasks that it has had, and those that are still open.
@@ -166,6 +167,19 @@ func (t *task) addRepeats() {
 		}
 		sites = slices.DeleteFunc(sites, func(s checklist.Site) bool { return s.Times <= nth })
 	}
+}
+
+// dropRepeats removes the further occurrences of a site at which a test has noticed the fault.
+func (t *task) dropRepeats() {
+	t.entry.tasks = slices.DeleteFunc(t.entry.tasks, func(other *task) bool {
+		return other.isRepeat && other.Site.Request == t.Site.Request && other.isOpen() && !other.isBusy && other.part == 0 &&
+			(other.Site == t.Site || other.Site.IsSpare)
+	})
+}
+
+// holdsBack reports whether the other tasks of its item wait for this one. In a fixed order, each list shows a bug at the same occurrence.
+func (t *task) holdsBack() bool {
+	return t.isOpen() && (t.wrong != nil || (t.isBusy && t.isRunning))
 }
 
 // release makes the task wait for another round.

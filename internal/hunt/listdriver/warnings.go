@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
 )
 
 // mayHaveFault tells a warning that a fault can have caused from a remark about the whole run.
@@ -132,7 +133,11 @@ func (r *round) warn(one *try, text string) error {
 	for s := one.task.search; s != nil; s = s.whole {
 		s.isExplained = s.isExplained || s.isOfWarning()
 	}
-	return r.keep(one, checklist.Outcome{Standing: checklist.Warned, Text: text})
+	o := checklist.Outcome{Standing: checklist.Warned, Text: text, Bug: one.task.bug}
+	if one.isOdd() {
+		o.Bug = bugOf(one, trial.Symptom{Check: plan.FindCommand})
+	}
+	return r.keep(one, o)
 }
 
 // keep settles a try, and keeps its run with a scenario that has only its fault. An item needs that only once.

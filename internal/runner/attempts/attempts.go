@@ -16,8 +16,9 @@ import (
 
 const (
 	lookPause = 5 * time.Millisecond
-	// usualTail is how long background work may go on after a run of the suite, unless a test has missed it.
-	usualTail = time.Second
+	// usualTail is how long background work may go on after a run of the suite, unless a test has missed it. A job that a fault has put off
+	// gets longTail, because it would take the place of another in the next attempt.
+	usualTail, longTail = time.Second, 8 * time.Second
 	// recoveryPause is the time between two runs of a suite that does not yet pass again.
 	recoveryPause = 500 * time.Millisecond
 )

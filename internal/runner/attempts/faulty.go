@@ -191,12 +191,19 @@ func (c *course) conclude(ctx context.Context, s *suiteRun) {
 	if hit.Times > 0 { // a series has hit many calls
 		hit = request.Hit{}
 	}
-	tail := usualTail
-	if s.Role == attempt.Faulty && s.Hit && !s.Passed && len(c.factsOf(hit, s.struck).Refusals) == 0 {
-		tail = c.Recovery
+	switch {
+	case !s.Hit || len(c.factsOf(hit, s.struck).Refusals) > 0:
+		c.awaitJobs(ctx, usualTail)
+	case s.Role == attempt.Faulty && !s.Passed:
+		c.awaitJobs(ctx, c.Recovery)
+	default:
+		c.awaitJobs(ctx, min(c.Recovery, longTail))
 	}
-	c.awaitJobs(ctx, tail)
+	if s.Passed {
+		c.Recorder.look(c.baseline.LearnPolls)
+	}
 	s.Facts = c.factsOf(hit, s.struck)
+	s.Evidence.IsSeries = s.strike != nil && s.strike.Times > 0
 	if s.Role == attempt.Faulty {
 		c.lasted = time.Duration(s.ended - s.struck)
 	}

@@ -79,6 +79,7 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	defer cancel()
 	s := trial.Spec{Dir: filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(r.run.Number)), Progress: report, Stepwise: true}
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
+	s.NoStudy = r.copy != nil && r.copy.OnlyWarns()
 	if r.copy == nil || !r.copy.IsAlone() {
 		s.Decided = judge.FailedBesideAttempts
 	}

@@ -24,15 +24,15 @@ func TestStarts_FollowWhatTheFirstCosts(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
 			s := &starts{busy: func() time.Duration { return time.Duration(c.share * float64(time.Since(began))) }}
-			first := s.take(false, time.Hour)
-			if s.take(true, time.Hour) != nil {
+			first := s.take(false, false, time.Hour)
+			if s.take(true, false, time.Hour) != nil {
 				t.Errorf("%s: the first start is not alone", name)
 			}
 			time.Sleep(c.length)
 			first.started()
 			further := func(isIdle bool, left time.Duration) (n int) {
 				for ; n < 3; n++ {
-					next := s.take(isIdle, left)
+					next := s.take(isIdle, false, left)
 					if next == nil {
 						break
 					}
@@ -51,7 +51,7 @@ func TestStarts_ALullCrowdsNoSuiteThatKeepsTheProcessorsBusy(t *testing.T) {
 	for pass, want := range map[time.Duration]int{time.Second: 4, 20 * time.Second: 2} {
 		s := &starts{cost: 50 * time.Second, share: 0.8, firstShare: 0.8}
 		s.notePass(pass)
-		for s.running < 4 && s.take(true, time.Hour) != nil {
+		for s.running < 4 && s.take(true, false, time.Hour) != nil {
 			s.starting--
 			s.running++
 		}

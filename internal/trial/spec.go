@@ -26,6 +26,8 @@ type Spec struct {
 
 	// IsOneOfMany means that runs with all other faults follow. Its study of the suite then waits long enough for those, too.
 	IsOneOfMany bool
+	// NoStudy means that a failure of the run will be only a warning, which is not worth a study.
+	NoStudy bool
 
 	// See [runner.Options] for these. Each may be nil.
 	Progress  func(stage.Progress)

@@ -51,7 +51,7 @@ func (q *inquiry) lock(mu *sync.Mutex) {
 	mu.Lock()
 }
 
-func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy }
+func (q *inquiry) needsStudy() bool { return q.err == nil && q.outcome.NeedsStudy && !q.Spec.NoStudy }
 
 // study judges the run again with a study of the suite.
 func (q *inquiry) study(ctx context.Context) error {

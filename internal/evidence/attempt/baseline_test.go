@@ -25,7 +25,7 @@ func trafficOf(story string, now int64) (_ *Traffic, hit request.Hit) {
 			if answer >= "400" {
 				r.Error = answer
 			}
-			t.AddCall(Call{Request: r, Answer: answer})
+			t.AddCall(Call{Request: r, Answer: answer, Sum: 1})
 			continue
 		}
 		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Writes: true, IsDone: !strings.Contains(word, "-")}

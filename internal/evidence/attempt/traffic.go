@@ -26,12 +26,12 @@ func (r Route) String() string { return fmt.Sprintf("`%s` from %s to %s", r.Name
 // Work is a request that has ended.
 type Work struct {
 	Route
-	Call       int64 // see [request.Record]
-	Connection int
-	Sent       int64
-	Writes     bool
-	IsDone     bool // the callee has done a write, or the caller has got what it has read
-	IsEmpty    bool // it has found nothing
+	Call        int64 // see [request.Record]
+	Connection  int
+	Sent, Ended int64
+	Writes      bool
+	IsDone      bool // the callee has done a write, or the caller has got what it has read
+	IsEmpty     bool // it has found nothing
 }
 
 func (w Work) isEffect() bool { return w.Writes && w.IsDone && !w.IsEmpty }

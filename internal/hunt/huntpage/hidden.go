@@ -24,7 +24,7 @@ type hiddenRow struct {
 }
 
 func (r *hiddenRow) add(fault string, e evidenceRow) {
-	r.answers = appendNew(r.answers, cmp.Or(e.Answer, "ok"))
+	r.answers = appendNew(r.answers, e.Answer)
 	r.counts = appendNew(r.counts, e.Done)
 	r.faults[e.Done] = appendNew(r.faults[e.Done], fmt.Sprintf("%q", fault))
 }
@@ -71,7 +71,8 @@ func (h *Hunt) hiddenLines() []string {
 	}
 	lines := []string{"", "hidden faults: the call succeeded, its effect was not done as usual, and no test noticed (they change no verdict)"}
 	for _, r := range rows.Shown {
-		lines = append(lines, "  "+line(fmt.Sprintf("%s answered %s; `%s` (%s) done: %s", r.Call, r.Answer(), r.Request, r.Place, r.Done())))
+		call := strings.TrimSuffix(r.Call+" answered "+r.Answer(), " answered ")
+		lines = append(lines, "  "+line(fmt.Sprintf("%s; `%s` (%s) done: %s", call, r.Request, r.Place, r.Done())))
 	}
 	if rows.More > 0 {
 		lines = append(lines, fmt.Sprintf("  … and %d more on the page", rows.More))

@@ -89,7 +89,7 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 		return part
 	}
 	all := d.waiting(terms)
-	if d.busyBeside(nil) > d.o.BusyCopies {
+	if d.busyBefore(nil) > d.o.BusyCopies {
 		all = slices.DeleteFunc(all, func(t *task) bool { return !t.entry.Kind.Waits() })
 	}
 	if len(all) == 0 {
@@ -135,17 +135,21 @@ func (d *Driver) fits(round []*task, t *task) bool {
 	return len(round) < size && !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
 }
 
-// busyBeside counts the other copies whose present faults keep a processor busy.
-func (d *Driver) busyBeside(c *Copy) (n int) {
+// busyBefore counts the older copies whose present faults keep a processor busy; all for nil.
+func (d *Driver) busyBefore(c *Copy) (n int) {
 	for _, other := range d.copies {
-		if other != c && (len(other.round) == 0 || !other.round[len(other.round)-1].Kind.Waits()) {
+		if other == c {
+			break
+		}
+		if len(other.round) == 0 || !other.round[len(other.round)-1].Kind.Waits() {
 			n++
 		}
 	}
 	return n
 }
 
-// following returns the next task of a round; none if that is over. While other copies use all processors, it prefers a fault that waits.
+// following returns the next task of a round; none if that is over. While older copies use all processors, it prefers a fault that waits,
+// and only one further copy gets any other.
 func (c *Copy) following(round []*task, terms Terms) []*task {
 	d := c.d
 	if part := d.nextPart(terms, false); len(part) > 0 && len(round) == 0 {
@@ -154,10 +158,10 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	all := d.waiting(terms)
 	fits := func(t *task) bool { return !t.needsNewSystem() && d.fits(round, t) }
 	at := -1
-	if d.busyBeside(c) >= d.o.BusyCopies {
+	if d.busyBefore(c) >= d.o.BusyCopies {
 		at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind.Waits() && fits(t) })
 	}
-	if at < 0 {
+	if at < 0 && d.busyBefore(c) <= d.o.BusyCopies {
 		at = slices.IndexFunc(all, fits)
 	}
 	if at < 0 {

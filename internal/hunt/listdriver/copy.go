@@ -121,6 +121,9 @@ func (c *Copy) Plan() *plan.Plan { return c.plan }
 // IsAlone reports whether any failure settles all that the copy is for.
 func (c *Copy) IsAlone() bool { return c.isAlone }
 
+// OnlyWarns reports whether no fault of the copy can fail.
+func (c *Copy) OnlyWarns() bool { return len(c.round) > 0 && c.round[0].OnlyWarns }
+
 // IsChecking reports whether the next look comes after the checks of a round.
 func (c *Copy) IsChecking() bool { return c.isChecking }
 

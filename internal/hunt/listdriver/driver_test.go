@@ -55,7 +55,7 @@ func TestDriver_JudgesOneFaultAmongOthers(t *testing.T) {
 		made, findings  int
 	}{
 		"a wrong result is confirmed once": {is: wrong, want: checklist.Failed, made: 2, findings: 1},
-		"one that does not recur":          {is: wrong, isOnce: true, want: checklist.Warned, made: 2},
+		"one that does not recur":          {is: wrong, isOnce: true, want: checklist.Warned, made: 3},
 		"one that is known":                {is: wrong, isKnown: true, want: checklist.Known, made: 2},
 		"damage is halved":                 {is: damages, want: checklist.Failed, made: 5, findings: 1},
 		"known damage":                     {is: damages, isKnown: true, want: checklist.Known, made: 5},

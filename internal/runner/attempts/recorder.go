@@ -80,7 +80,7 @@ func (r *Recorder) Observe(one request.Record) {
 	isAnsweredInVain := one.Replied != 0 && one.Outcome != request.Error
 	r.present.AddWork(attempt.Work{
 		Route: attempt.Route{From: r.services[one.From], To: r.services[one.To], Name: cmp.Or(purpose.StandsFor, one.Name)},
-		Call:  one.Call, Connection: one.Connection, Sent: one.Sent, Writes: writes,
+		Call:  one.Call, Connection: one.Connection, Sent: one.Sent, Ended: one.Ended, Writes: writes,
 		IsDone: one.Outcome == request.OK || (writes && isAnsweredInVain), IsEmpty: one.Status == request.Empty,
 	})
 }

@@ -76,7 +76,11 @@ func TestTrap_StallsOnlyBackgroundWork(t *testing.T) {
 		"a client":              {moment(record.Clients, "GET", false), false},
 	} {
 		var trap Trap
-		end := trap.Stall(request.Hit{Caller: "a", Aim: request.Aim{Name: "SET"}})
+		job := moment("a", "SET", false)
+		end := trap.Stall(trap.Arm([]Rule{{From: []string{"a"}, To: []string{job.To}, Name: "SET", Then: request.Hold}}), true)
+		if trap.Offer(moment("b", "GET", false)) != nil || trap.Offer(job) == nil {
+			t.Fatal("the stall must begin with the strike")
+		}
 		k := trap.Offer(c.m)
 		isHeld := func() bool { return k != nil && k.Then == request.Hold && k.Ended() == 0 }
 		if isHeld() != c.want {

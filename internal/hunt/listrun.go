@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"whitewater/internal/check"
@@ -16,6 +17,7 @@ import (
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 	"whitewater/internal/trial"
 )
@@ -137,7 +139,11 @@ func (r *listRun) conclude(ran trial.Case) error {
 
 // lookAt reads a run for the driver, apart from its faults and its result.
 func (h *Hunt) lookAt(folder *runfolder.Folder, withRequests bool) (look listdriver.Look, err error) {
+	if err := runfolder.HideSecretsOfCommands(folder, h.system); err != nil {
+		return look, err
+	}
 	commands, err := folder.Commands()
+	look.ChecksWrite = slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
 	look.Attempts = judge.Attempts(commands)
 	look.HasAllChecks = h.system.Has(system.NoLoad) || checksEachRound(commands)
 	if withRequests && err == nil {

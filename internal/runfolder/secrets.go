@@ -86,6 +86,18 @@ func (f *Folder) HideSecrets(s *system.System) error {
 	})
 }
 
+// HideSecretsOfCommands overwrites the secrets in what the test commands have said so far. The run may still be going on.
+func HideSecretsOfCommands(f *Folder, s *system.System) error {
+	if len(s.Secrets) == 0 {
+		return nil
+	}
+	err := secret.New(s.Secrets).HideInFile(f.Path(CommandsFile), func(_, _ []byte) bool { return true })
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
 // matchingAlike returns a function that reports whether the stored patterns under `output` say the same about a line without its secrets
 // as the true patterns do about the true line. A pattern may be there to find a secret that is printed.
 func matchingAlike(patterns, stored []*regexp.Regexp) func(line, hidden string) bool {

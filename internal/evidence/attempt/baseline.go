@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"whitewater/internal/network/request"
 )
 
 // Baseline is what the suite causes without faults.
@@ -66,14 +68,9 @@ func (b *Baseline) Calls() int { return b.last.Calls() }
 // HasJobs reports whether effects follow the suite's writes in the background.
 func (b *Baseline) HasJobs() bool { return len(b.jobs) > 0 }
 
-// IsJob reports whether a request is one of those.
-func (b *Baseline) IsJob(r Route) bool {
-	for _, jobs := range b.jobs {
-		if jobs[r] > 0 {
-			return true
-		}
-	}
-	return false
+// HasBackground reports whether services make any request that belongs to no call.
+func (b *Baseline) HasBackground() bool {
+	return b.HasJobs() || slices.ContainsFunc(b.last.work, func(w Work) bool { return w.Call == request.NoCall })
 }
 
 // Missing names the background effects that the accepted writes of a run should have caused, and have not so far.

@@ -2,7 +2,6 @@ package attempt
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"whitewater/internal/network/request"
@@ -26,10 +25,7 @@ type Evidence struct {
 
 // evidence returns that of a hit. "struck" is its call, and may be nil.
 func (b *Baseline) evidence(t *Traffic, hit request.Hit, struck *Call) (e Evidence) {
-	var work Work // stays empty while its caller waits
-	if at := slices.IndexFunc(t.work, func(w Work) bool { return w.Connection == hit.Connection && w.Sent == hit.Sent }); at >= 0 {
-		work = t.work[at]
-	}
+	work := t.workOf(hit)
 	e.IsWrite = work.Writes
 	var differs bool
 	hasGivenUp := hit.GaveUp > 0

@@ -23,6 +23,7 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 		isStruck := c.Sent == hit.Call
 		if isStruck {
 			struck = &t.calls[i]
+			f.Nth = c.nth
 		}
 		switch {
 		case b.isUsual(t, c, isStruck):
@@ -34,7 +35,10 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 	}
 	f.IsOvercome = f.IsOvercome && len(f.Refusals) > 0
 	if hit.Then != "" && !hit.Then.WhileIdle() {
+		work := t.workOf(hit)
 		f.Evidence = b.evidence(t, hit, struck)
+		f.IsOfJob = hit.Call == request.NoCall || (struck != nil && b.cameAgain(t, work, *struck))
+		f.WasDoneInTime = f.Evidence.Done > f.Evidence.Usual && b.wasDoneInTime(t, work)
 		f.Evidence.IsMasked = f.Evidence.IsMasked && (struck != nil || len(f.Refusals) == 0)
 	}
 	return f

@@ -16,6 +16,7 @@ const (
 	Recovery Role = "recovery"  // without a fault, until the suite passes again
 	Calm     Role = "calm"      // without a fault, to see whether a test is flaky
 	Clean    Role = "clean"     // the same request is lost before any work is done
+	Refused  Role = "refused"   // the call itself gets an error, and reaches no service
 	SlowCall Role = "slow-call" // the call is as slow as under the fault, and nothing breaks
 	Stalled  Role = "stalled"   // background work stands still from the moment of the fault, and nothing breaks
 )
@@ -27,7 +28,7 @@ type Record struct {
 	To     int64          `json:"to"`
 	Action request.Action `json:"action,omitempty"` // "": the fault is at no request
 	Runs   []Run          `json:"runs,omitempty"`
-	// HasJobs means that the suite causes effects in the background, for which a test may wait.
+	// HasJobs means that services do work in the background, for which a test may wait.
 	HasJobs bool `json:"jobs,omitempty"`
 	// IsStuck means that the suite has not passed again.
 	IsStuck bool `json:"stuck,omitempty"`
@@ -59,6 +60,12 @@ type Facts struct {
 	Rejection string `json:"rejection,omitempty"`
 	// Slowed is the call that the fault has delayed most, if a test can have noticed that.
 	Slowed Delay `json:"slowed,omitzero"`
+	// Nth says which of the calls with its name was hit.
+	Nth int `json:"nth,omitempty"`
+	// IsOfJob means that no call has waited for the request that was hit: it belongs to none, or has come again after its call was answered.
+	IsOfJob bool `json:"of_job,omitempty"`
+	// WasDoneInTime means that all background work was done while a test still looked for it, and that of the hit more often than usual.
+	WasDoneInTime bool `json:"done_in_time,omitempty"`
 	// Missing names the background effects that did not come.
 	Missing []string `json:"missing,omitempty"`
 }

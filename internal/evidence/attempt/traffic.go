@@ -80,6 +80,16 @@ func (t *Traffic) HasWrittenSince(when int64) bool {
 	return false
 }
 
+// workOf returns the request of a hit; an empty one while its caller still waits.
+func (t *Traffic) workOf(hit request.Hit) Work {
+	for _, w := range t.work {
+		if w.Connection == hit.Connection && w.Sent == hit.Sent {
+			return w
+		}
+	}
+	return Work{}
+}
+
 // counterpart returns the call that has the place of one from another run.
 func (t *Traffic) counterpart(c Call) (Call, bool) {
 	if all := t.byName[c.Name]; c.nth <= len(all) {

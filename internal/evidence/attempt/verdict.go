@@ -148,6 +148,8 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 		return reported
 	case !isHalfDone && run.IsOvercome && run.RepeatsWrite:
 		return v.is(Odd, "the suite had repeated a write that got an error")
+	case !isHalfDone && len(run.Refusals) == 1 && run.Nth > 0 && len(all.Failures) > 1:
+		return r.byRefusal(v, reported)
 	case !isHalfDone, r.Action.Kills() && !run.IsOvercome: // no control has the errors of a crash
 		return reported
 	case len(controls) == 0:
@@ -167,6 +169,19 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
 	}
 	return v.is(Wrong, "but not if the request is lost before any work is done")
+}
+
+// byRefusal tells a test that only depends on the one with the error from a test that has met what the failed call left behind.
+func (r Record) byRefusal(v, reported Verdict) Verdict {
+	controls := r.runsAs(Refused)
+	if len(controls) == 0 {
+		return reported.needs(Refused)
+	}
+	v = v.without(controls[0].Try.HasTestOf)
+	if len(v.Failures) == 0 || !controls[0].Hit || !controls[0].Try.HasFailed() {
+		return reported
+	}
+	return v.is(Odd, "another test got the error, and this one passes if that call does no work at all")
 }
 
 // isWhole reports whether a control has hit, and has ended by itself.
@@ -197,14 +212,17 @@ func (r Record) delaysOf(run Run) (roles []Role) {
 	if run.Slowed.Call != "" {
 		roles = append(roles, SlowCall)
 	}
-	if r.HasJobs {
+	if r.HasJobs || run.IsOfJob {
 		roles = append(roles, Stalled)
 	}
 	return roles
 }
 
 func (v Verdict) lateOrLost() Verdict {
-	if len(v.Run.Missing) == 0 {
+	if v.Run.WasDoneInTime {
+		return v.is(Odd, "the work was done while it still waited, but more often than usual")
+	}
+	if len(v.Run.Missing) == 0 || v.Run.Evidence.IsSeries { // every queue gives up at some point
 		return v.is(Late, "")
 	}
 	return v.is(Lost, "this work was not done within the time for recovery: "+strings.Join(v.Run.Missing, ", "))

@@ -17,3 +17,8 @@ func (t Try) Shows(f Failure) bool { return t.Has(f) || t.hasGoneOnPast(f) }
 
 // HasTestOf reports whether the test of a failure has failed in the try, in any way.
 func (t Try) HasTestOf(f Failure) bool { return hasTest([]Try{t}, f) }
+
+// HasWaited reports whether a test that has failed may have slept or polled.
+func (t Try) HasWaited() bool {
+	return len(t.Waits) > 0 && slices.ContainsFunc(t.Failures, func(f Failure) bool { return !f.IsBrief })
+}

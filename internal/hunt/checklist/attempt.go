@@ -10,6 +10,7 @@ type Site struct {
 	Request string `json:"request,omitempty"` // "": the fault is at no request
 	Call    string `json:"call,omitempty"`    // "": any; "none": only background work
 	Times   int    `json:"times,omitempty"`   // in one run of the suite
+	InCall  int    `json:"in_call,omitempty"` // so many of those belong to one call, and each may have its own error handling
 	Finds   bool   `json:"finds,omitempty"`   // see [Item]
 	// IsSpare means that it is tried only if the service has masked the fault at another site, or has timed out there.
 	IsSpare bool `json:"spare,omitempty"`

@@ -18,11 +18,12 @@ type Item struct {
 	Service string `json:"service,omitempty"` // that is ended or paused
 	Away    string `json:"away,omitempty"`    // the service that it cannot reach while it starts
 
-	Aim   request.Aim  `json:"aim,omitzero"`
-	Finds bool         `json:"finds,omitempty"` // the request sometimes finds nothing, and the fault waits for one that finds something
-	Nth   int          `json:"nth,omitempty"`   // of the requests of that name in a first start
-	Tries int          `json:"tries,omitempty"` // so many requests are hit, because the outcome depends on a race; 0 is like 1
-	After *request.Aim `json:"after,omitempty"` // the fault that brings the request out
+	Aim     request.Aim  `json:"aim,omitzero"`
+	Finds   bool         `json:"finds,omitempty"`    // the request sometimes finds nothing, and the fault waits for one that finds something
+	Nth     int          `json:"nth,omitempty"`      // of the requests of that name in a first start
+	Tries   int          `json:"tries,omitempty"`    // so many requests are hit, because the outcome depends on a race; 0 is like 1
+	After   *request.Aim `json:"after,omitempty"`    // the fault that brings the request out
+	PerPass int          `json:"per_pass,omitempty"` // about how often a run of the suite causes the request; 0: there is no suite
 
 	Sites []Site `json:"sites,omitempty"` // see [Item.IsAttempt]
 

@@ -114,6 +114,9 @@ func (l *lister) add(i Item) bool {
 	i.Subject = cmp.Or(i.Subject, one.name)
 	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
 		i.Finds = u.empty > 0 && i.Aim.Then.AtReply() && !i.Aim.Empty
+		if l.Passes > 0 {
+			i.PerPass = (u.served + l.Passes/2) / l.Passes
+		}
 	}
 	if i.Aim.Then.Halts() {
 		i.Service = i.Aim.Then.Victim(one.from, one.to)

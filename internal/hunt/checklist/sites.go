@@ -62,6 +62,18 @@ func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map
 	return times
 }
 
+// timesInFirst returns how many of some occurrences the first call of a name has had.
+func (s *Survey) timesInFirst(name string, all []occurrence, counts func(occurrence) bool) (n int) {
+	var first int64
+	for _, o := range all {
+		if s.calls[o.call] == name && counts(o) && (n == 0 || o.call == first) {
+			first = o.call
+			n++
+		}
+	}
+	return n
+}
+
 // sitesAt returns at least one site for a fault at a request.
 func (l *lister) sitesAt(a request.Aim) (sites []Site) {
 	u := l.Survey.routes[routeOf(a)]
@@ -71,6 +83,9 @@ func (l *lister) sitesAt(a request.Aim) (sites []Site) {
 	matched, mattering := l.Survey.timesByCall(u.occurrences, isMatched), l.Survey.timesByCall(u.occurrences, matters)
 	for _, call := range slices.Sorted(maps.Keys(mattering)) {
 		site := Site{Request: a.Name, Call: call, Times: matched[call], Finds: finds, IsSample: call == ""}
+		if site.IsInCall() {
+			site.InCall = l.Survey.timesInFirst(call, u.occurrences, isMatched)
+		}
 		if call == trap.Background { // the others are polls
 			site.Times = mattering[call]
 		}
@@ -103,9 +118,12 @@ func (l *lister) sitesOf(i Item) []Site {
 	for _, other := range l.othersFor(i) {
 		sites = append(sites, l.sitesAt(other.aim(i.Aim.Then))...)
 	}
-	isAtEach := i.Kind.is(NotDone, LostReply) || i.Aim.Then == request.Abort
+	isAtEach := i.Kind.is(NotDone, LostReply) || (i.Kind == OnLink && i.Subject != OfConnections) || i.Aim.Then == request.Abort
 	for n := range sites {
 		sites[n].IsSpare = n > 0 && !isAtEach
+		if !isAtEach || i.Kind == OnLink {
+			sites[n].InCall = 0
+		}
 	}
 	return sites
 }

@@ -96,6 +96,11 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 		return nil
 	}
 	special := slices.DeleteFunc(slices.Clone(all), func(t *task) bool { return !t.needsNewSystem() })
+	const mostForgotten = 2
+	hasOtherFault := func(c *Copy) bool { return len(c.round) == 0 || c.round[0].Kind != checklist.Forgotten }
+	if len(slices.DeleteFunc(slices.Clone(d.copies), hasOtherFault)) >= mostForgotten && all[0].entry.Kind != checklist.Forgotten {
+		special = slices.DeleteFunc(special, func(t *task) bool { return t.entry.Kind == checklist.Forgotten })
+	}
 	first := all[0]
 	switch {
 	case len(special) > 0 && d.o.OnlyList && !d.o.First && len(d.copies) > 0:

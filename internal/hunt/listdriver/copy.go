@@ -26,6 +26,7 @@ type Look struct {
 	// These are set only after the checks of a round.
 	Result       runfolder.Result
 	Source       checklist.Source
+	ChecksWrite  bool // a final check has changed data, so no round can follow it
 	HasAllChecks bool // its checkpoints leave no final check out
 }
 

@@ -106,6 +106,7 @@ func (r *round) hadWrongResult() bool {
 // End concludes the last round of the copy.
 func (c *Copy) End(run Ended, look Look, timing checklist.Timing) error {
 	d := c.d
+	d.hasOneRound = d.hasOneRound || look.ChecksWrite
 	c.leave()
 	c.readAttempts(look)
 	r := c.roundOf(look)

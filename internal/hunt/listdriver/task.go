@@ -13,6 +13,8 @@ import (
 const (
 	// mostTries is how often a task is tried in vain until it is given up.
 	mostTries = 3
+	// mostInCall is at how many equal requests of one call a fault is made. Further ones come from a loop.
+	mostInCall = 4
 	// mostOccurrences is at how many a masked fault is made, and mostSlowOccurrences the same for a slow fault.
 	mostOccurrences, mostSlowOccurrences = 16, 3
 )
@@ -58,6 +60,9 @@ func recall(stored checklist.Entry) *entry {
 	for _, site := range e.Sites {
 		if !site.IsSpare {
 			e.add(site, 1, false)
+		}
+		for nth := 2; nth <= min(site.InCall, site.Times, mostInCall); nth++ {
+			e.add(site, nth, false)
 		}
 	}
 	for n := 0; n < len(e.tasks); n++ {
@@ -143,7 +148,7 @@ func (t *task) addRepeats() {
 			e.add(site, 1, false)
 		}
 	}
-	if !t.Evidence.IsMasked || t.isRepeat || t.hasRepeats {
+	if !t.Evidence.IsMasked || t.isRepeat || slices.ContainsFunc(e.tasks, func(other *task) bool { return other.Site == t.Site && other.hasRepeats }) {
 		return
 	}
 	t.hasRepeats = true

@@ -69,10 +69,12 @@ type Record struct {
 	Lone bool `json:"lone,omitempty"`
 
 	// Behind is how long the caller had waited in silence for an earlier reply on this connection, if that was long.
-	Behind  time.Duration `json:"behind,omitempty"`
-	Marks   []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content
-	Allows  []Action      `json:"-"`               // those of [Errors] that were usual at it, if that was looked up, and CutReply
-	Content Content       `json:"-"`
+	Behind time.Duration `json:"behind,omitempty"`
+	Marks  []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content
+	Allows []Action      `json:"-"`               // those of [Errors] that were usual at it, if that was looked up, and CutReply
+	// ReplyBegan means that the callee has begun to answer, and so has done its work. It is not stored.
+	ReplyBegan bool    `json:"-"`
+	Content    Content `json:"-"`
 }
 
 // IsAwaited reports whether the caller is known to wait for a reply.

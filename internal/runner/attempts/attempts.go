@@ -62,7 +62,7 @@ func (a *Attempts) Rest(ctx context.Context) error {
 // Make makes the attempt of a step, after Rest.
 func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, error) {
 	c := &course{Attempts: a, step: st}
-	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then, HasJobs: a.baseline.HasJobs()}
+	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then, HasJobs: a.baseline.HasBackground()}
 	a.isStuck = a.isStuck && !a.Recorder.hasPassed()
 	err := c.makeRuns(ctx)
 	if ctx.Err() != nil {

@@ -26,10 +26,14 @@ func (c *course) makeRun(ctx context.Context, v attempt.Verdict) error {
 		clean := requestOf(c.step)
 		clean.MakeClean()
 		return c.runWithFault(ctx, v.Needs, c.controlWith(v.Needs, clean))
+	case attempt.Refused:
+		return c.runWithFault(ctx, v.Needs, c.control(v.Needs, atCall(v.Run.Evidence.Call, v.Run.Nth, request.Refuse)))
 	case attempt.SlowCall:
-		return c.runWithFault(ctx, v.Needs, c.control(v.Needs, c.holdOf(v.Run.Slowed)))
+		hold := atCall(v.Run.Slowed.Call, v.Run.Slowed.Nth, c.delay())
+		hold.For = yamlfile.Duration(v.Run.Slowed.Took)
+		return c.runWithFault(ctx, v.Needs, c.control(v.Needs, hold))
 	case attempt.Stalled:
-		return c.runStalled(ctx)
+		return c.runStalled(ctx, v.Run.IsOfJob)
 	}
 	return c.runWithFault(ctx, v.Needs, c.step)
 }
@@ -58,14 +62,14 @@ func (c *course) delay() request.Action {
 	return request.Hold
 }
 
-func (c *course) holdOf(slow attempt.Delay) *fault.Request {
-	return &fault.Request{From: selector.Of(selector.Clients), Name: slow.Call, Narrow: true, Nth: slow.Nth, Then: c.delay(), For: yamlfile.Duration(slow.Took)}
+func atCall(name string, nth int, then request.Action) *fault.Request {
+	return &fault.Request{From: selector.Of(selector.Clients), Name: name, Narrow: true, Nth: nth, Then: then}
 }
 
 // runStalled stops all background work at the moment of the fault. It goes on when the tests have had as long as under the fault, and the
 // one that waited has given up: an earlier end would let a retry through, and that test would see its effect twice.
-func (c *course) runStalled(ctx context.Context) error {
-	s, endStall, err := c.beginStalled(ctx)
+func (c *course) runStalled(ctx context.Context, isJob bool) error {
+	s, endStall, err := c.beginStalled(ctx, isJob)
 	enough := record.Monotonic() + int64(c.lasted)
 	hasGoneOn := func(t *attempt.Traffic) bool { return t.HasWrittenSince(enough) }
 	for err == nil && !s.isOver() && !c.Recorder.holds(hasGoneOn) {
@@ -78,9 +82,9 @@ func (c *course) runStalled(ctx context.Context) error {
 }
 
 // beginStalled starts the suite, and returns when background work has been stopped where the fault would act.
-func (c *course) beginStalled(ctx context.Context) (s *suiteRun, end func() error, err error) {
+func (c *course) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end func() error, err error) {
 	if r := requestOf(c.step); r.Then != "" && !actsAtRest(c.step) {
-		return c.beginStalledAt(ctx, r)
+		return c.beginStalledAt(ctx, r, isJob)
 	}
 	s = c.begin(ctx, attempt.Stalled, func(*suiteRun) {})
 	if !actsAtRest(c.step) {
@@ -95,8 +99,7 @@ func (c *course) beginStalled(ctx context.Context) (s *suiteRun, end func() erro
 }
 
 // beginStalledAt holds the request of the fault, too, unless a call waits for it.
-func (c *course) beginStalledAt(ctx context.Context, r fault.Request) (s *suiteRun, end func() error, err error) {
-	isJob := !r.IsInCall() && c.baseline.IsJob(attempt.Route{From: r.From.String(), To: r.To.String(), Name: r.Name})
+func (c *course) beginStalledAt(ctx context.Context, r fault.Request, isJob bool) (s *suiteRun, end func() error, err error) {
 	r.Then = c.delay()
 	r.For = 0
 	r.Times = 0

@@ -188,14 +188,18 @@ func (c *course) conclude(ctx context.Context, s *suiteRun) {
 		s.Hit = s.strike.Hits() > 0
 		s.TimedOut = hit.GaveUp > 0
 	}
-	if hit.Times > 0 { // a series has hit many calls
+	isSeries := hit.Times > 0
+	if isSeries { // it has hit many calls
 		hit = request.Hit{}
 	}
 	switch {
 	case !s.Hit || len(c.factsOf(hit, s.struck).Refusals) > 0:
 		c.awaitJobs(ctx, usualTail)
-	case s.Role == attempt.Faulty && !s.Passed:
+	case s.Role == attempt.Faulty && !s.Passed && !isSeries:
 		c.awaitJobs(ctx, c.Recovery)
+		if s.strike != nil && s.Try.HasWaited() { // a job may have begun within its call
+			await(ctx, min(c.Recovery, longTail), func() bool { return c.factsOf(hit, s.struck).IsOfJob })
+		}
 	default:
 		c.awaitJobs(ctx, min(c.Recovery, longTail))
 	}
@@ -203,7 +207,7 @@ func (c *course) conclude(ctx context.Context, s *suiteRun) {
 		c.Recorder.look(c.baseline.LearnPolls)
 	}
 	s.Facts = c.factsOf(hit, s.struck)
-	s.Evidence.IsSeries = s.strike != nil && s.strike.Times > 0
+	s.Evidence.IsSeries = isSeries
 	if s.Role == attempt.Faulty {
 		c.lasted = time.Duration(s.ended - s.struck)
 	}

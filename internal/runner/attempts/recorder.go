@@ -77,7 +77,7 @@ func (r *Recorder) Observe(one request.Record) {
 		return
 	}
 	writes := purpose.MayWrite || purpose.Commits
-	isAnsweredInVain := one.Replied != 0 && one.Outcome != request.Error
+	isAnsweredInVain := one.ReplyBegan && one.Outcome != request.Error
 	r.present.AddWork(attempt.Work{
 		Route: attempt.Route{From: r.services[one.From], To: r.services[one.To], Name: cmp.Or(purpose.StandsFor, one.Name)},
 		Call:  one.Call, Connection: one.Connection, Sent: one.Sent, Ended: one.Ended, Writes: writes,

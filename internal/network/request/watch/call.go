@@ -282,6 +282,7 @@ func (one *call) awaitReceipt(replied int64) {
 func (one *call) report() {
 	c := one.on
 	one.Arrived = one.Replied != 0 || (one != c.connecting && c.requests.acked >= one.requestEnd)
+	one.ReplyBegan = one.begun
 	one.Ended = c.watcher.now()
 	if one.Outcome == request.Abandoned {
 		one.Ended = cmp.Or(c.callerEnded, one.Ended)

@@ -29,6 +29,7 @@ const (
 	excuseAccepted    = "only-accepted"
 	excuseDependency  = "lost-dependency"
 	excuseDisk        = "failed-disk"
+	excuseFlaky       = "flaky-suite"
 	excusePrinted     = "only-printed"
 	excuseLeftovers   = "leftovers"
 	excusePower       = "shared-power"
@@ -60,7 +61,7 @@ func (j *judgment) excuses() []Excuse {
 			"The suite or a final check failed while the system still had time to recover. The last retry decides."),
 		excuse("not-yet-noticed", []check.Class{check.Safety, check.Liveness}, sources{check.Commands, check.Harness}, check.Allowed, j.tries.notYetNoticed,
 			"The recovery or a final check failed while a caller still waited on a dead or forgotten connection, and the file has neither `recovery` nor `longest_timeout`."),
-		excuse("flaky-suite", wrong, sources{check.Commands}, check.Allowed, j.suite.flakySuite,
+		excuse(excuseFlaky, wrong, sources{check.Commands}, check.Allowed, j.suite.flakySuite,
 			"After the faults, the suite passed several times. It also failed, but in the same way and about as often as without faults."),
 		excuse(excuseLeftovers, wrong, sources{check.Commands}, check.Allowed, j.suite.leftovers,
 			"After the faults, at most a tenth of the tests failed, each just as it does on [the data of an interrupted run](../guides/suite.md#tests-that-leave-data-behind). All others passed."),

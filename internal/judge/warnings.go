@@ -54,7 +54,7 @@ func warningOf(f check.Finding) runfolder.Warning {
 	if advice := writes.Advice(f); advice != "" {
 		w.Text += ". " + strings.TrimSuffix(advice, ".")
 	}
-	if f.Excuse == excuseLeftovers { // it is about no fault, and its remedy must not be cut off
+	if f.Excuse == excuseLeftovers || f.Excuse == excuseFlaky { // it is about no fault, and its remedy must not be cut off
 		const longestQuote = 170
 		w.Text = strings.Replace(w.Text, f.Said, phrase.Cut(f.Said, longestQuote), 1)
 	} else if f.Seen == 0 {

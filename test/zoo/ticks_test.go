@@ -33,7 +33,7 @@ func tillLists() []tillList {
 		readClosed = "\n✗ the connection from api to pay was closed before `GET /charges/{}` arrived"
 		twice      = "want 1 charge, got 2"
 	)
-	cleanPass := func(why string) verdicts { return pass(why).notSaying("! ").notSaying("warning") }
+	cleanPass := func(why string) verdicts { return pass(why).notSaying("! ").notSaying("\nwarning") }
 	return []tillList{
 		{"one-route-retries", "--faults lose-reply", fail("one of four routes charges again").saying(replyLost).saying(twice)},
 		{"one-test-counts", "--faults late-reply", fail("only the third test sees a double charge").saying(replyLate).saying(twice)},

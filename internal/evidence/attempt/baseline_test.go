@@ -28,7 +28,7 @@ func trafficOf(story string, now int64) (_ *Traffic, hit request.Hit) {
 			t.AddCall(Call{Request: r, Answer: answer, Sum: 1})
 			continue
 		}
-		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Writes: true, IsDone: !strings.Contains(word, "-")}
+		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Ended: now, Writes: true, IsDone: !strings.Contains(word, "-")}
 		if strings.Contains(word, "&") {
 			w.Call = request.NoCall
 		}
@@ -69,9 +69,15 @@ func TestBaseline_Compare(t *testing.T) {
 		"POST=503 !-pay POST=201 pay":  {Evidence: failed, Refusals: refusal, IsOvercome: true, RepeatsWrite: true, Slowed: Delay{"POST", 2, time.Second}},
 		"GET=503 POST=201 !pay":        {Evidence: once, Refusals: refusal, IsDisturbed: true},
 		"POST=201~~ !pay GET=200~":     {Evidence: once, Slowed: Delay{Call: "POST", Nth: 1, Took: 4 * time.Second}},
-		"POST=201 &!pay &pay":          {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}},
+		"POST=201 &!pay &pay":          {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}, IsOfJob: true},
+		"POST=201 &!pay &pay GET=200":  {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}, IsOfJob: true, WasDoneInTime: true},
+		"POST=201 &!pay GET=200 &pay":  {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}, IsOfJob: true},
+		"POST=201 !-pay &pay":          {Evidence: shows("201", 0, true), IsOfJob: true},
 	} {
 		run, hit := trafficOf(story, 0)
+		if want.Evidence.Call != "" {
+			want.Nth = 1
+		}
 		if got := b.Compare(run, hit, hit.Sent); !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: got %+v, want %+v", story, got, want)
 		}

@@ -37,7 +37,7 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 	if hit.Then != "" && !hit.Then.WhileIdle() {
 		work := t.workOf(hit)
 		f.Evidence = b.evidence(t, hit, struck)
-		f.IsOfJob = hit.Call == request.NoCall || (struck != nil && b.cameAgain(t, work, *struck))
+		f.IsOfJob = hit.Call == request.NoCall || (struck != nil && struck.Error == "" && b.cameAgain(t, work, *struck))
 		f.WasDoneInTime = f.Evidence.Done > f.Evidence.Usual && b.wasDoneInTime(t, work)
 		f.Evidence.IsMasked = f.Evidence.IsMasked && (struck != nil || len(f.Refusals) == 0)
 	}

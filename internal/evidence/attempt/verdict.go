@@ -27,8 +27,8 @@ const (
 	Wrong      Outcome = "wrong"      // a test has got a wrong result twice with the fault, and in no control
 )
 
-// calmRuns is how often the suite runs without a fault to show that a test is flaky.
-const calmRuns = 5
+// CalmRuns is how often the suite runs without a fault to show that a test is flaky.
+const CalmRuns = 5
 
 // mostRepeats is how often a fault is made again until its failure recurs.
 const mostRepeats = 3
@@ -239,7 +239,7 @@ func (r Record) byRecurrence(v Verdict, repeats []Run) Verdict {
 	switch {
 	case len(recurring.Failures) > 0 && last.Hit:
 		return recurring
-	case len(r.runsAs(Calm)) < calmRuns:
+	case len(r.runsAs(Calm)) < CalmRuns:
 		return v.needs(Calm)
 	case len(repeats) < mostRepeats:
 		return v.needs(Faulty)

@@ -79,6 +79,7 @@ func TestDecide_AfterAnError(t *testing.T) {
 	overcome := Facts{Refusals: refused.Refusals, IsOvercome: true, RepeatsWrite: true}
 	wentOn, retried, both := ran(Faulty, twice).with(refused), ran(Faulty, twice).with(overcome), ran(Faulty, quotes, twice).with(refused)
 	clean := ran(Clean).with(refused)
+	atCall := both.but(func(r *Run) { r.Nth = 1 })
 	wantDecisions(t, map[string]decision{
 		"the test quotes it":       {of(loseReply, ran(Faulty, quotes).with(refused)), Reported, ""},
 		"no work was done":         {of(lose, wentOn), Reported, ""},
@@ -88,6 +89,8 @@ func TestDecide_AfterAnError(t *testing.T) {
 		"the control misses":       {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false })), Reported, ""},
 		"the control has no error": {of(loseReply, wentOn, ran(Clean)), Reported, ""},
 		"the data of another test": {of(loseReply, both, ran(Clean, quotes).with(refused), both), Odd, ""},
+		"a dependent test":         {of(lose, atCall, ran(Refused, quotes, twice)), Reported, ""},
+		"damage to the next test":  {of(lose, atCall, ran(Refused, quotes), atCall), Odd, ""},
 		"a crash":                  {of(request.KillCaller, wentOn), Reported, ""},
 		"a retry after a crash":    {of(request.KillCaller, retried, ran(Clean), retried), Wrong, ""},
 		"a retry after no work":    {of(lose, retried, retried), Odd, ""},
@@ -101,15 +104,17 @@ func TestDecide_AfterADelay(t *testing.T) {
 	slowed := waited.with(Facts{Slowed: Delay{Call: "POST /orders"}})
 	withJobs := func(runs ...Run) Record { return Record{Action: request.Lose, HasJobs: true, Runs: runs} }
 	wantDecisions(t, map[string]decision{
-		"a slow call":        {of(late, slowed), Undecided, SlowCall},
-		"an impatient test":  {of(late, slowed, ran(SlowCall, unsent)), Late, ""},
-		"a patient test":     {of(late, slowed, ran(SlowCall), slowed), Wrong, ""},
-		"the control misses": {of(late, slowed, Run{Role: SlowCall, Passed: true}, slowed), Odd, ""},
-		"a job":              {withJobs(waited), Undecided, Stalled},
-		"a late job":         {withJobs(waited, ran(Stalled, unsent)), Late, ""},
-		"a lost job":         {withJobs(waited.with(missing), ran(Stalled, unsent)), Lost, ""},
-		"no wait for a job":  {withJobs(waited, ran(Stalled), waited), Wrong, ""},
-		"no end":             {withJobs(killed), Late, ""},
-		"no end, and no job": {withJobs(killed.with(missing)), Lost, ""},
+		"a slow call":         {of(late, slowed), Undecided, SlowCall},
+		"an impatient test":   {of(late, slowed, ran(SlowCall, unsent)), Late, ""},
+		"a patient test":      {of(late, slowed, ran(SlowCall), slowed), Wrong, ""},
+		"the control misses":  {of(late, slowed, Run{Role: SlowCall, Passed: true}, slowed), Odd, ""},
+		"a job":               {withJobs(waited), Undecided, Stalled},
+		"a late job":          {withJobs(waited, ran(Stalled, unsent)), Late, ""},
+		"a job done twice":    {withJobs(waited.with(Facts{WasDoneInTime: true}), ran(Stalled, unsent)), Odd, ""},
+		"a job within a call": {of(late, waited.with(Facts{IsOfJob: true})), Undecided, Stalled},
+		"a lost job":          {withJobs(waited.with(missing), ran(Stalled, unsent)), Lost, ""},
+		"no wait for a job":   {withJobs(waited, ran(Stalled), waited), Wrong, ""},
+		"no end":              {withJobs(killed), Late, ""},
+		"no end, and no job":  {withJobs(killed.with(missing)), Lost, ""},
 	})
 }

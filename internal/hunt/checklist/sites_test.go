@@ -29,6 +29,7 @@ func TestList_HasASiteForEachCallOfAnEffect(t *testing.T) {
 		want   sites
 	}{
 		"two calls":        {"lose-reply", pass{orders, pays, renews, pays, orders, pays}, nil, sites{{Call: order, Times: 2}, {Call: renewal, Times: 1}}},
+		"twice in a call":  {"lose-reply", pass{orders, pays, pays}, nil, sites{{Call: order, Times: 2, InCall: 2}}},
 		"a crash":          {"kill-caller", pass{orders, pays, renews, pays}, nil, sites{{Call: order, Times: 1}, {Call: renewal, Times: 1, IsSpare: true}}},
 		"only a job":       {"lose-reply", pass{pays, orders}, nil, sites{{Times: 1}}},
 		"a job and a call": {"lose-reply", pass{pays, orders, pays}, nil, sites{{Call: order, Times: 1}, {Call: "none", Times: 1}}},
@@ -43,6 +44,9 @@ func TestList_HasASiteForEachCallOfAnEffect(t *testing.T) {
 		}
 		for i := range c.want {
 			c.want[i].Request = charge
+			if c.want[i].IsInCall() && c.fault == "lose-reply" {
+				c.want[i].InCall = max(1, c.want[i].InCall)
+			}
 		}
 		items, _ := checklist.List(checklisttest.Source(checklisttest.Drawer(t, c.fault), records, runs))
 		at := slices.IndexFunc(items, func(i checklist.Item) bool { return i.Subject == charge })

@@ -29,6 +29,8 @@ type Attempts struct {
 	Commands *testcmd.Composer
 	Recorder *Recorder
 	Recovery time.Duration
+	// SeeksFlakes has the first failure that recurs followed by runs without a fault. Among many attempts, a flake will recur by chance.
+	SeeksFlakes bool
 	// Step carries out a step as the timeline does.
 	Step func(context.Context, *plan.Step) error
 
@@ -76,8 +78,8 @@ func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, er
 }
 
 func (c *course) makeRuns(ctx context.Context) error {
-	v := c.record.Decide(c.calm)
-	for ; v.Needs != "" && !c.isStuck; v = c.record.Decide(c.calm) {
+	v := c.decide()
+	for ; v.Needs != "" && !c.isStuck; v = c.decide() {
 		if len(c.record.Runs) > 0 && !c.awaitPass(ctx, c.Recovery) {
 			c.isStuck = true
 			break
@@ -90,6 +92,16 @@ func (c *course) makeRuns(ctx context.Context) error {
 	needsPass := len(v.Run.Refusals) != 1 && v.Outcome != attempt.Wrong
 	c.record.IsStuck = c.isStuck || (needsPass && !c.awaitPass(ctx, 0))
 	return nil
+}
+
+func (c *course) decide() attempt.Verdict {
+	v := c.record.Decide(c.calm)
+	made := len(c.calm.Calm) - len(c.Commands.FirstTries()) + len(c.record.CalmTries())
+	mayBeFlake := v.Needs == "" && (v.Outcome == attempt.Wrong || v.Outcome == attempt.Odd)
+	if c.SeeksFlakes && mayBeFlake && made < attempt.CalmRuns {
+		v.Needs = attempt.Calm
+	}
+	return v
 }
 
 // awaitPass repeats the suite without a fault until it has passed, for some time and at least a few times.

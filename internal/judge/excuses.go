@@ -30,6 +30,7 @@ const (
 	excuseDependency  = "lost-dependency"
 	excuseDisk        = "failed-disk"
 	excuseFlaky       = "flaky-suite"
+	excuseUnnoticed   = "not-yet-noticed"
 	excusePrinted     = "only-printed"
 	excuseLeftovers   = "leftovers"
 	excusePower       = "shared-power"
@@ -59,7 +60,7 @@ func (j *judgment) excuses() []Excuse {
 				"or to catch up after a dead one, unless it never did."),
 		excuse("tried-again", all, tests, check.Allowed, j.tries.triedAgain,
 			"The suite or a final check failed while the system still had time to recover. The last retry decides."),
-		excuse("not-yet-noticed", []check.Class{check.Safety, check.Liveness}, sources{check.Commands, check.Harness}, check.Allowed, j.tries.notYetNoticed,
+		excuse(excuseUnnoticed, []check.Class{check.Safety, check.Liveness}, sources{check.Commands, check.Harness}, check.Allowed, j.tries.notYetNoticed,
 			"The recovery or a final check failed while a caller still waited on a dead or forgotten connection, and the file has neither `recovery` nor `longest_timeout`."),
 		excuse(excuseFlaky, wrong, sources{check.Commands}, check.Allowed, j.suite.flakySuite,
 			"After the faults, the suite passed several times. It also failed, but in the same way and about as often as without faults."),

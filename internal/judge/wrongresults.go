@@ -63,7 +63,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 				s.meaning = suite.Waited
 			}
 			isClean := s.meaning == suite.Stopped && s.control == suite.AlsoClean
-			isRecovering := len(u.attempts) > 0 && s.meaning != suite.Wrong && len(s.Hits) == 0 // each fault has had its own run
+			isRecovering := len(u.attempts) > 0 && (s.meaning != suite.Wrong || len(u.faultsIn(x)) == 0) && len(s.Hits) == 0 // each fault has had its own run
 			if s.meaning != suite.Expected && !isClean && (!isRecovering || u.isInAttempt(x)) {
 				s.Next = u.firstStepAfter(x.To)
 				s.Over = u.stepsBefore(x)
@@ -208,7 +208,11 @@ func NeedsStudy(result runfolder.Result) (need StudyNeed, needs bool) {
 		}
 	}
 	hasLasted := func(x runfolder.Execution) bool { return x.Outcome == runfolder.Failed && !j.suite.isCalm(x) }
-	lasts := slices.ContainsFunc(j.commands.suiteTries(), hasLasted)
+	isAllowedAnyway := func(f check.Finding) bool {
+		_, isLasting := j.suite.lastingFailure(f)
+		return isLasting && f.Excuse == excuseUnnoticed
+	}
+	lasts := slices.ContainsFunc(j.commands.suiteTries(), hasLasted) && !slices.ContainsFunc(result.Findings, isAllowedAnyway)
 	need.NoKills = !lasts
 	for _, s := range j.suite.seen {
 		need.Slowest = max(need.Slowest, s.try.Slowest)

@@ -200,7 +200,7 @@ func (r Record) byDelay(v *Verdict) (explained Verdict, isOver bool) {
 			return v.lateOrLost(), true
 		case len(rest.Failures) == 0:
 			return v.is(Late, ""), true
-		case !controls[0].isWhole():
+		case !controls[0].isWhole(), v.Run.Evidence.IsSeries && v.Run.Try.HasWaited(): // a series delays work at many places
 			rest = rest.is(Odd, "no control could show whether it has only waited too briefly")
 		}
 		*v = rest

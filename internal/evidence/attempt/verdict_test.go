@@ -102,6 +102,7 @@ func TestDecide_AfterADelay(t *testing.T) {
 	unsent, missing := suite.Failure{Test: "mail", Assertion: "none has come"}, Facts{Missing: []string{"the mail"}}
 	waited, killed := ran(Faulty, unsent), ran(Faulty).but(func(r *Run) { r.Passed = false })
 	slowed := waited.with(Facts{Slowed: Delay{Call: "POST /orders"}})
+	inSeries := waited.with(Facts{Evidence: Evidence{IsSeries: true}}).but(func(r *Run) { r.Try.Waits = append(r.Try.Waits, 1) })
 	withJobs := func(runs ...Run) Record { return Record{Action: request.Lose, HasJobs: true, Runs: runs} }
 	wantDecisions(t, map[string]decision{
 		"a slow call":         {of(late, slowed), Undecided, SlowCall},
@@ -112,6 +113,7 @@ func TestDecide_AfterADelay(t *testing.T) {
 		"a late job":          {withJobs(waited, ran(Stalled, unsent)), Late, ""},
 		"a job done twice":    {withJobs(waited.with(Facts{WasDoneInTime: true}), ran(Stalled, unsent)), Odd, ""},
 		"a job within a call": {of(late, waited.with(Facts{IsOfJob: true})), Undecided, Stalled},
+		"a wait in a series":  {withJobs(inSeries, ran(Stalled), inSeries), Odd, ""},
 		"a lost job":          {withJobs(waited.with(missing), ran(Stalled, unsent)), Lost, ""},
 		"no wait for a job":   {withJobs(waited, ran(Stalled), waited), Wrong, ""},
 		"no end":              {withJobs(killed), Late, ""},

@@ -164,7 +164,10 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	fits := func(t *task) bool { return !t.needsNewSystem() && d.fits(round, t) }
 	at := -1
 	if d.busyBefore(c) >= d.o.BusyCopies {
-		at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind.Waits() && fits(t) })
+		at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind == checklist.Dead && fits(t) }) // these take longest
+		if at < 0 {
+			at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind.Waits() && fits(t) })
+		}
 	}
 	if at < 0 && d.busyBefore(c) <= d.o.BusyCopies {
 		at = slices.IndexFunc(all, fits)

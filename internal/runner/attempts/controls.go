@@ -83,11 +83,13 @@ func (c *course) runStalled(ctx context.Context, isJob bool) error {
 
 // beginStalled starts the suite, and returns when background work has been stopped where the fault would act.
 func (c *course) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end func() error, err error) {
-	if r := requestOf(c.step); r.Then != "" && !actsAtRest(c.step) {
+	r := requestOf(c.step)
+	isFromStart := actsAtRest(c.step) || r.Times > 0 // a series may have begun in an earlier run
+	if r.Then != "" && !isFromStart {
 		return c.beginStalledAt(ctx, r, isJob)
 	}
 	s = c.begin(ctx, attempt.Stalled, func(*suiteRun) {})
-	if !actsAtRest(c.step) {
+	if !isFromStart {
 		c.awaitMiddle(ctx, s)
 	}
 	s.struck = record.Monotonic()
@@ -102,7 +104,6 @@ func (c *course) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end
 func (c *course) beginStalledAt(ctx context.Context, r fault.Request, isJob bool) (s *suiteRun, end func() error, err error) {
 	r.Then = c.delay()
 	r.For = 0
-	r.Times = 0
 	hold := c.controlWith(attempt.Stalled, r)
 	endStall := func() {}
 	s, err = c.beginArmed(ctx, attempt.Stalled, hold, func(set *trap.Set) { endStall = c.Stage.Cluster.LAN().Trap().Stall(set, isJob) })

@@ -59,7 +59,9 @@ func (o Order) depth(service string, path []string) (depth int) {
 // MayFollow reports whether an item can come after another in one round. A restart would mend what the other has broken in a process.
 func (o Order) MayFollow(earlier, later Item) bool {
 	switch {
-	case o.classOf(earlier) != o.classOf(later), later.Kind.is(Migration, Forgotten): // the second often warns, and takes long to halve
+	case o.classOf(earlier) != o.classOf(later), later.Kind == Migration:
+		return false
+	case o.classOf(later).is(Forgotten, Dead): // these often warn, and take long to halve
 		return false
 	case !later.Kind.restarts(), earlier.Kind == Migration:
 		return true

@@ -90,7 +90,7 @@ func (r *round) attribute() (texts map[*try]string, late []runfolder.Warning) {
 	}
 	for _, w := range r.warnings() {
 		for _, when := range r.momentsOf(w) {
-			if one := r.causeAt(when); one != nil {
+			if one := r.causeOf(w, when); one != nil {
 				texts[one] = cmp.Or(texts[one], textOf(w))
 			} else if !slices.Contains(late, w) {
 				late = append(late, w)
@@ -111,9 +111,10 @@ func (r *round) momentsOf(w runfolder.Warning) []int64 {
 	return []int64{w.When, 0} // the judge names only its first
 }
 
-// causeAt returns the only try that can have caused what happened at a moment; nil if there are several.
-func (r *round) causeAt(when int64) *try {
-	if r.rounds == 0 && len(r.acted) == 1 && !r.hadWrongResult() {
+// causeOf returns the only try that can have caused a warning at a moment; nil if there are several.
+func (r *round) causeOf(w runfolder.Warning, when int64) *try {
+	mayBeOlder := r.rounds > 0 && w.Until != 0 // a checkpoint reads only some writes back
+	if len(r.acted) == 1 && !mayBeOlder && !r.hadWrongResult() {
 		return r.acted[0]
 	}
 	for _, one := range r.round {

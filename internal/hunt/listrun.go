@@ -91,7 +91,7 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	h.noteLength(ran, place, time.Since(began))
 	h.progress.UnderWay--
 	h.mu.Unlock()
-	isCutOff := trial.IsCutOff(ran.Result) || (ctx.Err() != nil && s.Decided != nil)
+	isCutOff := trial.IsCutOff(ran.Result) || (ctx.Err() != nil && s.Decided != nil && !hasFailedCheck(ran.Result))
 	if err == nil && r.err == nil && !isCutOff {
 		return r.conclude(ran)
 	}
@@ -103,6 +103,12 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 		err = nil
 	}
 	return errors.Join(err, os.RemoveAll(s.Dir))
+}
+
+// hasFailedCheck reports whether more has failed than a test under a fault. The round of such a test still needs its checks.
+func hasFailedCheck(result runfolder.Result) bool {
+	underFaults := runfolder.SuiteCommand(runfolder.ParallelDriver).String()
+	return slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == check.Fail && f.Place.Code != underFaults })
 }
 
 func (r *listRun) abandon() {

@@ -128,12 +128,13 @@ func (c *Copy) OnlyWarns() bool { return len(c.round) > 0 && c.round[0].OnlyWarn
 // IsChecking reports whether the next look comes after the checks of a round.
 func (c *Copy) IsChecking() bool { return c.isChecking }
 
-// SearchBegan returns when the failure was found that the copy searches for; zero: there is none.
+// SearchBegan returns when the failure was found that a new copy searches for; zero: there is none.
 func (c *Copy) SearchBegan() time.Time {
-	if !c.isOfPart || c.round[0].task.search == nil || c.round[0].task.search.isOfWarning() {
+	t := c.round[0].task
+	if !c.isOfPart || t.wrong != nil || t.search == nil || t.search.isOfWarning() {
 		return time.Time{}
 	}
-	return c.round[0].task.search.since
+	return t.search.since
 }
 
 func (c *Copy) isInLastRound() bool {

@@ -164,6 +164,10 @@ func (d *Driver) Close() error {
 	d.update()
 	for _, e := range d.entries {
 		e.wasTried = false
+		at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.Standing == checklist.Warned })
+		if at >= 0 && e.isOpen() && !d.o.OnlyList { // a hunt passes without the other sites
+			e.Outcome = e.tasks[at].outcome
+		}
 	}
 	return err
 }

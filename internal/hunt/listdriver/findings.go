@@ -95,6 +95,9 @@ func (r *round) confirm() error {
 		return r.run.Discard()
 	}
 	symptoms := r.run.Symptoms(r.Result)
+	if len(symptoms) == 0 { // an excuse has allowed the failure
+		return r.concludeUnjudged(true)
+	}
 	news := d.news(symptoms)
 	d.explain(t.search, symptoms, len(news) > 0 && r.Result.Verdict == check.Fail)
 	switch {

@@ -98,9 +98,16 @@ func (r *round) isClean() bool {
 	return r.checks.Verdict == check.Pass && len(r.warnings()) == 0 && !slices.ContainsFunc(r.acted, (*try).isOdd)
 }
 
-// hadWrongResult reports whether a fault of the round has failed by itself, and so explains whatever else has gone wrong.
+// hadWrongResult reports whether a fault of the round has failed by itself, and so may explain whatever else has gone wrong.
 func (r *round) hadWrongResult() bool {
 	return slices.ContainsFunc(r.round, func(one *try) bool { return one.isHandedOn || !one.task.entry.isOpen() })
+}
+
+// hasFinding reports whether one of those is a finding by now.
+func (r *round) hasFinding() bool {
+	return slices.ContainsFunc(r.round, func(one *try) bool {
+		return one.task.entry.Standing == checklist.Failed && (one.isHandedOn || one.task.Standing == checklist.Untried)
+	})
 }
 
 // End concludes the last round of the copy.
@@ -129,7 +136,7 @@ func (r *round) conclude() error {
 		return r.run.Discard()
 	case r.checks.Verdict == check.Pass:
 		return r.concludePassed()
-	case r.hadWrongResult():
+	case r.hadWrongResult() && (r.checks.Verdict != check.Fail || len(r.acted) == 0 || r.hasFinding()):
 		releaseAll(r.acted, r.others)
 		return r.run.Discard()
 	case hasGoneWrong && len(r.acted) > 0 && r.isAlone:

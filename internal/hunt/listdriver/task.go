@@ -100,7 +100,7 @@ func (e *entry) stored() checklist.Entry {
 	return stored
 }
 
-// conclude gives the item the gravest outcome of its tasks, once one has failed or all are judged. It reports whether it has.
+// conclude gives the item the gravest outcome of its tasks, once one has failed or is in doubt, or all are judged. It reports whether it has.
 func (e *entry) conclude() bool {
 	order := []checklist.Standing{
 		checklist.NotApplicable, checklist.Survived, checklist.Warned, checklist.Known, checklist.Unjudged, checklist.LeftOut, checklist.Untried,
@@ -109,10 +109,15 @@ func (e *entry) conclude() bool {
 	gravest := slices.MaxFunc(e.tasks, func(x, y *task) int {
 		return cmp.Compare(slices.Index(order, x.Standing), slices.Index(order, y.Standing))
 	})
+	if at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt }); at >= 0 && gravest.Standing != checklist.Failed {
+		gravest = e.tasks[at]
+	}
 	if gravest.Standing == checklist.Untried {
 		return false
 	}
-	e.Item = e.At(gravest.Site)
+	if len(e.Sites) > 1 {
+		e.Item = e.At(gravest.Site)
+	}
 	e.Outcome = gravest.outcome
 	e.Sightings = nil
 	for _, t := range e.tasks {
@@ -177,8 +182,7 @@ func (t *task) addRepeats() {
 // dropRepeats removes the further occurrences of a site at which a test has noticed the fault.
 func (t *task) dropRepeats() {
 	t.entry.tasks = slices.DeleteFunc(t.entry.tasks, func(other *task) bool {
-		return other.isRepeat && other.Site.Request == t.Site.Request && other.isOpen() && !other.isBusy && other.part == 0 &&
-			(other.Site == t.Site || other.Site.IsSpare)
+		return other.isRepeat && other.Site == t.Site && other.isOpen() && !other.isBusy && other.part == 0
 	})
 }
 
@@ -206,6 +210,8 @@ func (t *task) retry(last checklist.Outcome) {
 	t.tries++
 	if t.wrong != nil {
 		last = checklist.Outcome{Standing: checklist.Unjudged, Text: t.wrong.Summary + "; no new system could confirm that: " + last.Text}
+		last.InDoubt = true
+		last.Sightings = t.wrong.Sightings
 	}
 	if t.tries >= mostTries || (last.Standing == checklist.NotApplicable && t.tries >= t.chances()) {
 		t.settle(last)

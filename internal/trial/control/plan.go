@@ -122,6 +122,9 @@ func (s stripper) repeat(r plan.Repeat) *plan.Repeat {
 
 // action returns what remains of a step's action; nil: nothing.
 func (s stripper) action(st plan.Step) stage.Action {
+	if st.Attempt && st.As == "" { // it has run the suite, although the load rested
+		return new(step.LoadResume)
+	}
 	switch a := st.Action.(type) {
 	case *fault.Failpoint:
 		if a.During != "" && a.During != cluster.DuringFirstStart && a.During != cluster.DuringRestart {

@@ -59,6 +59,7 @@ func runnable(doctor string) map[string][]need {
 		"docs/guides/mit-lab.md":          nil,
 		"docs/guides/network-faults.md":   {etcd, machines},
 		"docs/guides/report.md":           {redis, disks, filesOf("docs/guides/disk-faults.md")},
+		"docs/guides/checklist.md":        {redis, machines, filesOf("docs/guides/request-faults.md")},
 		"docs/guides/request-faults.md":   {redis, machines},
 		"docs/guides/services.md":         {redis, machines},
 		"docs/guides/shards.md":           {redis, machines},

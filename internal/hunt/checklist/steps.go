@@ -36,7 +36,6 @@ type Timing struct {
 	Suite    time.Duration            // of one pass; 0: there is no suite
 	Starts   map[string]time.Duration // by service
 	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
-
 }
 
 // isSlow reports whether a service starts so slowly that a further attempt at a fault costs more than a longer wait for its request.

@@ -160,7 +160,8 @@ func (s *Set) choose(m request.Moment, isNew bool) *Strike {
 	busy, now := false, record.Monotonic()
 	for _, k := range s.strikes {
 		lasts := k.Ended() == 0
-		if lasts && k.Then.Halts() || !isNew && !k.AtOnce && k.hit.Caller == m.From && time.Duration(now-max(k.last.Load(), k.Ended())) < spacing {
+		isTooSoon := !isNew && !k.AtOnce && k.hit.Caller == m.From && time.Duration(now-max(k.last.Load(), k.Ended())) < spacing
+		if isTooSoon || (lasts && k.Then.Halts()) {
 			return nil
 		}
 		busy = busy || lasts
@@ -169,7 +170,8 @@ func (s *Set) choose(m request.Moment, isNew bool) *Strike {
 		if r.strike != nil || (r.New && !isNew) || (busy && r.Then.Halts()) || s.hadChance(r, m) || !r.fits(m) || s.isSibling(r, m) || !s.isInCall(r, m) {
 			continue
 		}
-		if r.matches++; r.matches >= r.Nth {
+		r.matches++
+		if r.matches >= r.Nth {
 			r.strike = newStrike(r, i, m)
 			r.struck = m.Name
 			s.strikes = append(s.strikes, r.strike)

@@ -99,7 +99,7 @@ func (r Record) Decide(calm suite.Study) Verdict {
 		return Verdict{Outcome: Undecided, Needs: Faulty}
 	}
 	v := r.atFirstSight(faulty[0], calm)
-	if v.Outcome != Wrong && v.Outcome != Odd {
+	if v.Needs != "" || (v.Outcome != Wrong && v.Outcome != Odd) {
 		return v
 	}
 	if explained, isOver := r.byDelay(&v); isOver {
@@ -139,6 +139,7 @@ func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 
 // afterRefusal looks for a test that has gone on after its error.
 func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
+	const noControl = "no control could show whether it has only failed on its error"
 	run, reported := all.Run, all.is(Reported, "")
 	_, isHalfDone := r.Action.Clean()
 	v := all.without(func(f suite.Failure) bool { return calm.IsStoppedByError(run.Try, f, isHalfDone) })
@@ -153,7 +154,9 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 	case !isHalfDone, r.Action.Kills() && !run.IsOvercome: // no control has the errors of a crash
 		return reported
 	case len(controls) == 0:
-		return reported.needs(Clean)
+		return v.is(Odd, noControl).needs(Clean)
+	case !controls[0].isWhole():
+		return v.is(Odd, noControl)
 	}
 	control := controls[0]
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
@@ -163,7 +166,7 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 		v = v.without(control.Try.HasTestOf)
 	}
 	switch {
-	case len(v.Failures) == 0, !control.isWhole(), !hasSameErrors && !run.IsOvercome:
+	case len(v.Failures) == 0, !hasSameErrors && !run.IsOvercome:
 		return reported
 	case len(v.Failures) < len(all.Failures):
 		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
@@ -243,6 +246,8 @@ func (r Record) byRecurrence(v Verdict, repeats []Run) Verdict {
 		return v.needs(Calm)
 	case len(repeats) < mostRepeats:
 		return v.needs(Faulty)
+	case !slices.ContainsFunc(repeats, func(run Run) bool { return run.Hit }):
+		return v.is(Odd, "but its request did not come again, so that could not be confirmed")
 	}
 	return v
 }

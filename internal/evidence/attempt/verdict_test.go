@@ -83,10 +83,10 @@ func TestDecide_AfterAnError(t *testing.T) {
 	wantDecisions(t, map[string]decision{
 		"the test quotes it":       {of(loseReply, ran(Faulty, quotes).with(refused)), Reported, ""},
 		"no work was done":         {of(lose, wentOn), Reported, ""},
-		"the work was done":        {of(loseReply, wentOn), Reported, Clean},
+		"the work was done":        {of(loseReply, wentOn), Odd, Clean},
 		"the control fails too":    {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
 		"the control passes":       {of(loseReply, wentOn, clean, wentOn), Wrong, ""},
-		"the control misses":       {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false })), Reported, ""},
+		"the control misses":       {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false }), wentOn), Odd, ""},
 		"the control has no error": {of(loseReply, wentOn, ran(Clean)), Reported, ""},
 		"the data of another test": {of(loseReply, both, ran(Clean, quotes).with(refused), both), Odd, ""},
 		"a dependent test":         {of(lose, atCall, ran(Refused, quotes, twice)), Reported, ""},

@@ -130,6 +130,9 @@ type Outcome struct {
 	Scenario string   `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run
 	InDoubt  bool     `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
 
+	// IsPartial means that a hunt has ended before the other sites were tried, so the item is tried again if that is continued.
+	IsPartial bool `json:"partial,omitempty"`
+
 	Sightings []known.Sighting `json:"sightings,omitempty"` // of one that is known or in doubt
 }
 

@@ -157,16 +157,20 @@ func (d *Driver) Close() error {
 	for t := range d.openTasks() {
 		if t.wrong != nil {
 			text := t.wrong.Summary + "; no time was left to confirm that on a new system"
-			t.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: text, InDoubt: !d.o.OnlyList && !d.o.IsKnown(*t.wrong)})
+			t.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: text, InDoubt: t.isDoubted, IsPartial: true})
 			t.entry.Outcome = t.outcome
 		}
 	}
 	d.update()
 	for _, e := range d.entries {
 		e.wasTried = false
-		at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.Standing == checklist.Warned })
+		at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt })
+		if at < 0 {
+			at = slices.IndexFunc(e.tasks, func(t *task) bool { return t.Standing == checklist.Warned })
+		}
 		if at >= 0 && e.isOpen() && !d.o.OnlyList { // a hunt passes without the other sites
 			e.Outcome = e.tasks[at].outcome
+			e.IsPartial = true
 		}
 	}
 	return err

@@ -66,6 +66,7 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 	isAwaited := slices.ContainsFunc(slices.Collect(d.openTasks()), func(other *task) bool { return other.wrong != nil && other.bug.Is(t.bug) })
 	t.release()
 	t.wrong = &symptom
+	t.isDoubted = !d.o.OnlyList && !d.o.IsKnown(symptom)
 	d.parts++
 	t.part = d.parts
 	if found := d.findingOf(t.bug); found != nil {

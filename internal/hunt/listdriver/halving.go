@@ -183,7 +183,7 @@ func (d *Driver) closeUnexplained(s *search, isCutShort bool) (err error) {
 			r.checks.Warnings = slices.Insert(r.checks.Warnings, 0, runfolder.Warning{Check: f.Check, Text: text, When: f.When})
 		}
 	}
-	if isWorthALook && len(s.tasks) == 1 && s.tasks[0].Standing == checklist.Survived {
+	if isWorthALook && len(s.tasks) == 1 && s.tasks[0].Standing == checklist.Survived && !r.hadWrongResult() {
 		err = r.warn(s.suspects[0], s.text+"; that did not recur on a new system")
 		r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, mayHaveFault)
 	}

@@ -35,6 +35,7 @@ type task struct {
 	outcome    checklist.Outcome
 	tries      int // that have not made or not judged it
 	isBusy     bool
+	isDoubted  bool           // its wrong result keeps a hunt from passing, even if nothing confirms it
 	isRunning  bool           // it is busy, and its steps have not ended
 	isMade     bool           // it is busy, and only waits for its checkpoint
 	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
@@ -46,7 +47,7 @@ type task struct {
 // recall returns an entry with the tasks that it has had, and those that are still open.
 func recall(stored checklist.Entry) *entry {
 	e := &entry{Entry: stored}
-	if e.Standing == checklist.Unjudged && !e.InDoubt {
+	if e.IsPartial || (e.Standing == checklist.Unjudged && !e.InDoubt) {
 		e.Outcome = checklist.Outcome{}
 	}
 	if !e.isOpen() {
@@ -100,7 +101,7 @@ func (e *entry) stored() checklist.Entry {
 	return stored
 }
 
-// conclude gives the item the gravest outcome of its tasks, once one has failed or is in doubt, or all are judged. It reports whether it has.
+// conclude gives the item the gravest outcome of its tasks, once one has failed or all are judged. It reports whether it has.
 func (e *entry) conclude() bool {
 	order := []checklist.Standing{
 		checklist.NotApplicable, checklist.Survived, checklist.Warned, checklist.Known, checklist.Unjudged, checklist.LeftOut, checklist.Untried,
@@ -109,7 +110,7 @@ func (e *entry) conclude() bool {
 	gravest := slices.MaxFunc(e.tasks, func(x, y *task) int {
 		return cmp.Compare(slices.Index(order, x.Standing), slices.Index(order, y.Standing))
 	})
-	if at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt }); at >= 0 && gravest.Standing != checklist.Failed {
+	if at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt }); at >= 0 && gravest.Standing == checklist.Unjudged {
 		gravest = e.tasks[at]
 	}
 	if gravest.Standing == checklist.Untried {
@@ -210,7 +211,7 @@ func (t *task) retry(last checklist.Outcome) {
 	t.tries++
 	if t.wrong != nil {
 		last = checklist.Outcome{Standing: checklist.Unjudged, Text: t.wrong.Summary + "; no new system could confirm that: " + last.Text}
-		last.InDoubt = true
+		last.InDoubt = t.isDoubted
 		last.Sightings = t.wrong.Sightings
 	}
 	if t.tries >= mostTries || (last.Standing == checklist.NotApplicable && t.tries >= t.chances()) {

@@ -82,7 +82,7 @@ func (r *round) concludePassed() (err error) {
 func (r *round) attribute() (texts map[*try]string, late []runfolder.Warning) {
 	texts = map[*try]string{}
 	for _, one := range r.acted {
-		if one.task.wrong != nil && one.judged != nil && one.judged.Outcome != attempt.Undecided {
+		if one.task.wrong != nil && one.judged != nil && one.judged.Outcome != attempt.Undecided && one.judged.Outcome != attempt.Missed {
 			texts[one] = plan.FindCommand + ": " + one.task.wrong.Summary + "; that recurred on its system, but not on a new one"
 		} else if one.isOdd() {
 			texts[one] = plan.FindCommand + ": " + judge.TextOf(*one.judged)

@@ -64,7 +64,8 @@ func (a *Attempts) Rest(ctx context.Context) error {
 // Make makes the attempt of a step, after Rest.
 func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, error) {
 	c := &course{Attempts: a, step: st}
-	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then, HasJobs: a.baseline.HasBackground()}
+	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then}
+	c.record.HasJobs = a.Recorder.holds(func(*attempt.Traffic) bool { return a.baseline.HasBackground() })
 	a.isStuck = a.isStuck && !a.Recorder.hasPassed()
 	err := c.makeRuns(ctx)
 	if ctx.Err() != nil {

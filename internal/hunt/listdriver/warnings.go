@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
+	"whitewater/internal/check/writes"
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
@@ -64,7 +65,7 @@ func (r *round) concludePassed() (err error) {
 		r.acted = nil
 	}
 	r.survive()
-	r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, mayHaveFault)
+	r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, func(w runfolder.Warning) bool { return mayHaveFault(w) || r.repeatsWrongResult(w) })
 	switch {
 	case len(late) == 0:
 	case len(texts) > 0 || r.hadWrongResult(): // if it is not from those faults, it comes back
@@ -76,6 +77,12 @@ func (r *round) concludePassed() (err error) {
 		}
 	}
 	return errors.Join(err, r.run.Record(r.checks, nil))
+}
+
+// repeatsWrongResult reports whether a warning is about data on a copy where a test has already found wrong data.
+func (r *round) repeatsWrongResult(w runfolder.Warning) bool {
+	isWrong := func(a attempt.Judged) bool { return a.Outcome == attempt.Wrong }
+	return w.Check == writes.NameLost && slices.ContainsFunc(r.Attempts, isWrong)
 }
 
 // attribute returns the warning of each try that has one, and the warnings whose fault is not known.

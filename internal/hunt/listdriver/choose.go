@@ -171,6 +171,10 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	}
 	if at < 0 && d.busyBefore(c) <= d.o.BusyCopies {
 		at = slices.IndexFunc(all, fits)
+		skipsUrgent := at > slices.IndexFunc(all, func(t *task) bool { return !t.needsNewSystem() })
+		if skipsUrgent && len(round) > roundSize/2 { // a restart waits for the beginning of a round
+			return nil
+		}
 	}
 	if at < 0 {
 		return nil

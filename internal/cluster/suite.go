@@ -40,6 +40,16 @@ func (s *starter) makeSuiteHost() error {
 	if err != nil {
 		return &SettingsError{fmt.Errorf("%s: %w", name, err)}
 	}
+	return nil
+}
+
+// renewSuiteHost gives the suite a new container.
+func (s *starter) renewSuiteHost() error {
+	if err := s.suite.Renew(); err != nil {
+		return fmt.Errorf("make a new container: %w", err)
+	}
+	sys := system.WithSuiteNode(s.opts.System)
+	i := sys.Nodes - 1
 	return s.suite.SetNames(dockersNames+fmt.Sprintln(lan.Address(i), hostName(sys, i)), resolverSettings())
 }
 
@@ -68,6 +78,7 @@ func PrepareSuiteService(c *Cluster, clients host.Host) (*host.Job, error) {
 	}
 	dir, env := h.Defaults()
 	s := &host.Job{Host: h, Words: append([]string{program}, spec.Args...), Env: slices.Concat(env, spec.Env), Dir: h.File(dir), Written: written}
+	s.Renew = c.starter.renewSuiteHost
 	if skipping, ok := clients.(*skippingHost); ok {
 		s.Host = &skippingHost{Host: h, tracer: skipping.tracer}
 	}

@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/testcmd"
 	"whitewater/internal/system"
 	"whitewater/internal/trial"
 )
@@ -53,6 +54,9 @@ func (c *course) carryOut(ctx context.Context, s trial.Spec) (trial.Case, error)
 	}
 	ran, err := h.o.Trials.Run(ctx, s)
 	ran.Spec.Progress = report // its turn is over
+	if testcmd.IsUnfitSuite(err) {
+		err = h.keepUnfit(err, s.Dir)
+	}
 	return ran, err
 }
 

@@ -94,6 +94,7 @@ func TestAvailability_OfTests(t *testing.T) {
 		},
 		check.Fail: {
 			"503":          func(r *limitedRun) { r.end(request.Error, "503", 1) },
+			"inside a 200": func(r *limitedRun) { r.last.ErrorInside = "an error of GraphQL" },
 			"429":          func(r *limitedRun) { r.end(request.Error, "429", 1) },
 			"closed":       func(r *limitedRun) { r.end(request.Closed, "", 1) },
 			"timed out":    func(r *limitedRun) { r.end(request.Abandoned, "", slow) },
@@ -124,6 +125,11 @@ func TestAvailability_OfTests(t *testing.T) {
 				r.commands.Executions = append(r.commands.Executions, first)
 				r.all[0].Outcome = request.Abandoned
 				r.end(request.Abandoned, "", slow)
+			},
+			"inside a 200, also before the fault": func(r *limitedRun) {
+				r.course.Faults[0].From = 5 * sec
+				r.all[0].ErrorInside = "an error of GraphQL"
+				r.last.ErrorInside = "an error of GraphQL"
 			},
 			"messages are no successes": func(r *limitedRun) {
 				for i := range 15 {

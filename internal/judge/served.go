@@ -56,7 +56,13 @@ func (t *testCommands) refusalThroughout() (refusal string) {
 
 // idleSuiteBecause says why the last pass of the suite means nothing; "" if it does mean something.
 func (t *testCommands) idleSuiteBecause() string {
+	if why := t.suite.emptyBecause(); why != "" {
+		return why
+	}
 	for _, x := range t.commands.succeeded() {
+		if x.Seen.IsEmpty { // a later pass of its round had tests
+			continue
+		}
 		if x.Command == runfolder.SuiteCommand(runfolder.Eventually) && t.system.Machines && x.Answers.Heard() == 0 {
 			return "the suite passed, but none of its requests was served: see that it calls the services and skips no test, or " + reportSuccess
 		}

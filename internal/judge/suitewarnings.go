@@ -59,7 +59,7 @@ func (u *userSuite) warnings() (all []runfolder.Warning) {
 		quoted[s.Round] = append(inRound, s)
 		all = append(all, u.warningAbout(s))
 	}
-	return all
+	return slices.Concat(all, u.newSkips(), u.gapsInReports())
 }
 
 func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {

@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/check/uptime"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
@@ -36,7 +37,7 @@ type reply struct {
 }
 
 func replyTo(r request.Record) reply {
-	return reply{Kind: r.Kind, status: r.Status, isGivenUp: r.Outcome == request.Abandoned && !hasReply(r)}
+	return reply{Kind: r.Kind, status: cmp.Or(r.ErrorInside, r.Status), isGivenUp: r.Outcome == request.Abandoned && !hasReply(r)}
 }
 
 // usualReplies is what the tests get without faults.
@@ -159,7 +160,8 @@ func (t *testRequests) usual(records []request.Record) usualReplies {
 			usual.slowestByName[r.Name] = max(usual.slowestByName[r.Name], took)
 		}
 		isUnserved := errorOf(r) != "" || !hasReply(r)
-		if isUnserved && isWithin(passes, r.Sent) {
+		mayBlameCaller := isCalm && r.ErrorInside != "" // load scripts may provoke that, too
+		if mayBlameCaller || (isUnserved && isWithin(passes, r.Sent)) {
 			usual.errors[replyTo(r)] = true
 		}
 	}
@@ -212,10 +214,12 @@ func errorOf(r request.Record) string {
 		return "was refused"
 	case r.Outcome == request.Closed, r.Outcome == request.Dead:
 		return "lost its connection"
-	case r.Status == "401", r.Status == "grpc 16": // the right answer to a caller that has not logged in
+	case r.Status == "401", r.Status == "grpc 16", r.ErrorInside == suite.RedirectOfClient: // the right answer to a caller that has not logged in
 		return ""
 	case protocols.Meaning(r).IsRefusal():
 		return "got " + r.Status
+	case r.ErrorInside != "":
+		return "got " + r.ErrorInside
 	}
 	return ""
 }

@@ -74,7 +74,7 @@ type Outcome string
 // The outcomes of test commands.
 const (
 	Succeeded  Outcome = "succeeded"
-	Failed     Outcome = "failed"      // by itself, with an exit code other than 0 or by a signal
+	Failed     Outcome = "failed"      // by itself, with an exit code other than 0, by a signal, or in a suite's report
 	Tolerated  Outcome = "tolerated"   // a suite or a last check has failed, and may be tried again
 	Killed     Outcome = "killed"      // by the harness, as the convention allows, or because the run was cut short
 	Hung       Outcome = "hung"        // the harness killed it after its time limit

@@ -70,6 +70,8 @@ type Options struct {
 
 // Learned is what earlier runs of the system have shown.
 type Learned struct {
+	IgnoredTests []string // of the suite: they fail without faults, although it exits with 0
+
 	Steady      steady.State
 	ChecksWrite bool // the last checks change the system, so checkpoints leave them out
 }

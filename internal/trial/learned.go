@@ -13,6 +13,8 @@ import (
 type learned struct {
 	mu    sync.Mutex
 	known runner.Learned
+
+	knowsSuite bool // only the first run decides which tests all others ignore, so that a bad start later blinds no other run
 }
 
 // add takes what the run in a folder has shown. What cannot be read, the next run learns again.
@@ -23,8 +25,21 @@ func (l *learned) add(dir string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.known.ChecksWrite = l.known.ChecksWrite || slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
+	if !l.knowsSuite {
+		l.addSuite(commands)
+	}
 	if err == nil && len(record.Services) > 0 && !record.Disturbed {
 		l.known.Steady = l.known.Steady.With(record.Services)
+	}
+}
+
+// addSuite must be called with the lock.
+func (l *learned) addSuite(commands runfolder.Commands) {
+	for _, x := range commands.Executions {
+		if x.Suite && x.Kind == runfolder.First && x.Outcome == runfolder.Succeeded && !x.Seen.IsEmpty {
+			l.knowsSuite = true
+			l.known.IgnoredTests = slices.Concat(l.known.IgnoredTests, x.Seen.Ignored)
+		}
 	}
 }
 

@@ -127,5 +127,8 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	if ctx.Err() != nil || (testcmd.IsUnfitSuite(err) && q.Spec.Plan.BestEffort) { // a flaky test must not end a hunt
 		err = nil
 	}
+	if testcmd.IsUnfitSuite(err) { // it names the logs in that folder
+		return err
+	}
 	return errors.Join(err, os.RemoveAll(s.Dir))
 }

@@ -7,4 +7,7 @@ type Job struct {
 	Env     []string // all its variables
 	Dir     string   // where the harness finds its working folder
 	Written []string // the folders in which the harness finds the files that it writes
+
+	// Renew replaces the container with a new one. It must be called before each start.
+	Renew func() error
 }

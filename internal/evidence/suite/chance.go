@@ -39,7 +39,8 @@ func (s Study) Luck(tries []Try) Luck {
 		tries = tries[min(firstPass, len(tries)-len(deciding)):] // until then, the system was allowed to recover
 	}
 	failed := count(tries, Try.HasFailed)
-	flakes := count(s.Calm, Try.HasFailed)
+	last := tries[len(tries)-1]
+	flakes := count(s.Calm, func(calm Try) bool { return calm.HasFailed() || slices.ContainsFunc(last.Failures, calm.ignores) })
 	switch p := chance(failed, len(tries), flakes, len(s.Calm)); {
 	case p <= veryUnlikely:
 		return NoLuck

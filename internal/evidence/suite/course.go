@@ -75,9 +75,8 @@ func wordFor(message []string) string {
 
 // coursesUntilAbort returns a line with the name and the course of each failed test in the output of "go test -v", although that has ended early.
 func (r *Reader) coursesUntilAbort(lines []string) string {
-	failed, _ := splitVerboseGoTest(lines)
 	var courses []string
-	for _, t := range failed {
+	for _, t := range decodeVerboseGoTest(lines).failed {
 		courses = append(courses, phrase.Cut(t.Test, longestMessage)+" "+r.courseOf(t.lines, r.unusual(t.lines)))
 	}
 	return strings.Join(courses, "\n")

@@ -63,7 +63,7 @@ func TestCompare_TakesNoUsualLogOfMereValuesForAnAssertion(t *testing.T) {
 	const status, missing = "    e2e_test.go:1: got the status 500\n", "    e2e_test.go:2: the order is missing\n"
 	for _, log := range []string{"    e2e_test.go:20: 1.2s\n", "    e2e_test.go:20: \n        [1 2 3]\n"} {
 		var r Reader
-		r.Passed("=== RUN   TestList\n"+log+"--- PASS: TestList (0.00s)\n", nil)
+		r.ExitedWell(Try{}, "=== RUN   TestList\n"+log+"--- PASS: TestList (0.00s)\n", nil)
 		try := func(failures string) Try {
 			return r.Failed(Try{}, "=== RUN   TestList\n"+failures+log+"--- FAIL: TestList (0.00s)\n", nil)
 		}

@@ -19,37 +19,97 @@ type goEvent struct {
 	Elapsed float64
 }
 
-// goTest is one that has failed.
+// goTest is one that has ended.
 type goTest struct {
 	goEvent
 	lines []string
 }
 
-// decodeGoTest returns the failed tests among the events in an output, how many have passed, and the output with the text of each
-// event in its place.
-func decodeGoTest(output string) (failed []goTest, passed int, plain string) {
+// goRun is what the output of "go test" says.
+type goRun struct {
+	failed     []goTest
+	packages   []goPackage // that have failed
+	passed     int
+	skipped    []string
+	isReported bool // the output names each test, if there is one
+}
+
+// add takes a test that has ended.
+func (run *goRun) add(t goTest) {
+	const mostKept = 10 * mostFailures // some may be ignored
+	switch {
+	case t.Action == "pass":
+		run.passed++
+	case t.Action == "skip":
+		run.skipped = append(run.skipped, phrase.Cut(t.Test, longestMessage))
+	case len(run.failed) < mostKept:
+		run.failed = append(run.failed, t)
+	}
+}
+
+// decodeGoTest reads the events in an output. It also returns the output with the text of each event in its place.
+func decodeGoTest(output string) (run goRun, plain string) {
 	var text strings.Builder
 	said := map[[2]string][]string{}
+	ofPackage := map[string][]string{}
 	for line := range strings.Lines(output) {
 		var e goEvent
-		if !strings.HasPrefix(line, "{") || json.Unmarshal([]byte(line), &e) != nil || e.Action == "" {
+		isEvent := strings.HasPrefix(line, "{") && strings.Contains(line, `"Action"`) // package json would also take a log's "action"
+		if !isEvent || json.Unmarshal([]byte(line), &e) != nil || e.Action == "" {
 			text.WriteString(line)
 			continue
 		}
 		text.WriteString(e.Output)
+		ofPackage[e.Package] = append(ofPackage[e.Package], e.Output)
 		key := [2]string{e.Package, e.Test}
 		if !strings.HasPrefix(e.Output, "=== ") && !strings.HasPrefix(strings.TrimSpace(e.Output), "--- ") {
 			said[key] = append(said[key], e.Output)
 		}
+		if !slices.Contains([]string{"pass", "fail", "skip"}, e.Action) {
+			continue
+		}
+		run.isReported = true
+		if e.Test != "" {
+			run.add(goTest{e, withoutColours(strings.Join(said[key], ""))})
+			delete(said, key)
+			continue
+		}
+		if e.Action == "fail" {
+			run.packages = append(run.packages, goPackage{e.Package, withoutColours(strings.Join(ofPackage[e.Package], ""))})
+		}
+		delete(ofPackage, e.Package)
+	}
+	return run, text.String()
+}
+
+// resultsOfGo has a failure for each test and each package that has failed by itself.
+func (r *Reader) resultsOfGo(run goRun) results {
+	all := results{passed: run.passed, skipped: run.skipped, isReported: run.isReported}
+	var parents []Failure
+	for _, t := range run.failed {
+		own := r.unusual(t.lines)
 		switch {
-		case e.Test == "":
-		case e.Action == "pass":
-			passed++
-		case e.Action == "fail" && len(failed) < mostFailures:
-			failed = append(failed, goTest{e, withoutColours(strings.Join(said[key], ""))})
+		case !slices.ContainsFunc(run.failed, t.isParentOf):
+			all.failures = append(all.failures, r.failureOf(t, own))
+		case slices.ContainsFunc(own, r.isUnusualMessage):
+			parents = append(parents, r.failureOf(t, own))
+		default:
+			all.parents++
 		}
 	}
-	return failed, passed, text.String()
+	all.failures = append(all.failures, parents...)
+	for _, p := range run.packages {
+		if !p.failsOnlyByTests() {
+			all.failures = append(all.failures, r.failureOfPackage(p))
+		}
+	}
+	return all
+}
+
+// isUnusualMessage takes an unusual line. A log of mere values is always among those.
+func (r *Reader) isUnusualMessage(line string) bool {
+	mark := markOfValues(line)
+	return placed.MatchString(line) && (mark == "" || !r.usual[mark])
 }
 
 func (t goTest) isParentOf(other goTest) bool {

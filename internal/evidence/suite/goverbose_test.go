@@ -35,7 +35,7 @@ func TestReader_TellsParallelGoTestsApart(t *testing.T) {
 	if got.Former.Gist() != WholeSuite+"TestImport failed: no icon here" {
 		t.Errorf("the former gist is %q", got.Former.Gist())
 	}
-	if tests := new(Reader).Passed(strings.ReplaceAll(parallelTests, "FAIL", "PASS"), nil); tests != 4 {
+	if tests := new(Reader).ExitedWell(Try{}, strings.ReplaceAll(parallelTests, "FAIL", "PASS"), nil).Tests; tests != 4 {
 		t.Errorf("a pass has %d tests", tests)
 	}
 }

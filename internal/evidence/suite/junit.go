@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"github.com/joshdk/go-junit"
@@ -24,70 +23,137 @@ const (
 	mostCopied     = 128 << 20 // bytes
 )
 
-// surveyJUnit counts the tests in a report that were not skipped. It returns false if that is damaged, or exceeds the limits.
-func surveyJUnit(report []byte) (tests int, isFit bool) {
+// testID is the class and the name of a test.
+type testID [2]string
+
+// flakyFailure is a failure after which the runner's retry has passed, as Surefire, Gradle and others write it.
+type flakyFailure struct {
+	Message    string `xml:"message,attr"`
+	Type       string `xml:"type,attr"`
+	StackTrace string `xml:"stackTrace"`
+	Text       string `xml:",chardata"`
+}
+
+// checkLimits returns an error if a report is damaged, or too large for the library.
+func checkLimits(report []byte) error {
 	decoder := xml.NewDecoder(bytes.NewReader(report))
 	var depth, elements, copied int64
 	for depth <= deepestElement && elements <= mostElements && copied <= mostCopied {
 		from := decoder.InputOffset()
 		token, err := decoder.Token()
-		if err != nil {
-			return tests, errors.Is(err, io.EOF)
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
 		}
 		copied += depth * (decoder.InputOffset() - from)
-		switch element := token.(type) {
+		switch token.(type) {
 		case xml.StartElement:
 			depth++
 			elements++
-			switch element.Name.Local {
-			case "testcase":
-				tests++
-			case "skipped":
-				tests--
-			}
 		case xml.EndElement:
 			depth--
 		}
 	}
-	return 0, false
+	return errors.New("it has too many elements, or nests them too deeply")
 }
 
-// suitesInJUnit returns none if a report is no JUnit XML.
-func suitesInJUnit(report []byte) []junit.Suite {
-	if _, isFit := surveyJUnit(report); !isFit {
+// flakyFailures finds what the library leaves out. It returns only the first of each test, because a retry may fail on the data of that.
+func flakyFailures(report []byte) map[testID]error {
+	if !bytes.Contains(report, []byte("<flaky")) {
 		return nil
 	}
-	// The library sees only tests in a testsuite, and Node.js has some right below the root.
-	report = bytes.ReplaceAll(report, []byte("<testsuites"), []byte("<testsuite"))
-	report = bytes.ReplaceAll(report, []byte("</testsuites"), []byte("</testsuite"))
-	suites, err := junit.Ingest(report)
-	if err != nil {
-		return nil
-	}
-	return suites
-}
-
-func timesInSuites(suites []junit.Suite) (all []time.Duration) {
-	for _, s := range suites {
-		for _, t := range s.Tests {
-			all = append(all, t.Duration)
+	all := map[testID]error{}
+	decoder := xml.NewDecoder(bytes.NewReader(report))
+	var test testID
+	for {
+		token, err := decoder.Token()
+		if err != nil {
+			return all
 		}
-		all = append(all, timesInSuites(s.Suites)...)
-	}
-	return all
-}
-
-func failuresInSuites(suites []junit.Suite) (all []Failure) {
-	for _, s := range suites {
-		for _, t := range s.Tests {
-			if cause, hasFailed := errors.AsType[junit.Error](t.Error); hasFailed {
-				name := phrase.Cut(nameOf(s, t), longestMessage)
-				all = append(all, Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Status: comparedStatus(cause), Took: t.Duration})
+		element, _ := token.(xml.StartElement)
+		switch element.Name.Local {
+		case "testcase":
+			test = testID{attribute(element, "classname"), attribute(element, "name")}
+		case "flakyFailure", "flakyError":
+			var f flakyFailure
+			err := decoder.DecodeElement(&f, &element)
+			if err == nil && all[test] == nil {
+				all[test] = junit.Error{Message: f.Message, Type: f.Type, Body: cmp.Or(f.StackTrace, f.Text)}
 			}
 		}
-		all = append(all, failuresInSuites(s.Suites)...)
+	}
+}
+
+func attribute(element xml.StartElement, name string) string {
+	for _, a := range element.Attr {
+		if a.Name.Local == name {
+			return a.Value
+		}
+	}
+	return ""
+}
+
+func resultsOfJUnit(reports []Report) (all results) {
+	for _, report := range reports {
+		if err := all.addReport(report); err != nil {
+			all.unread = append(all.unread, phrase.Cut(report.Name+": "+err.Error(), longestMessage))
+		}
 	}
 	return all
+}
+
+// addReport leaves out a file that is not about tests.
+func (all *results) addReport(report Report) error {
+	text := report.Text
+	damage := checkLimits(text)
+	isRepaired := damage != nil
+	if isRepaired || bytes.Contains(text, []byte("#x1B[")) || bytes.Contains(text, []byte("#27;[")) { // a repair is slow
+		text = repaired(text)
+		damage = checkLimits(text)
+	}
+	isJUnit := junitElement.Match(text)
+	switch {
+	case len(text) == 0:
+		return cmp.Or(report.Err, errors.New("it is empty"))
+	case !isJUnit && otherFormat.Match(text):
+		return errors.New("it is no JUnit XML")
+	case !isJUnit:
+		return nil
+	case report.Err != nil || damage != nil:
+		return cmp.Or(report.Err, damage)
+	}
+	// The library sees only tests in a testsuite, and Node.js has some right below the root.
+	text = bytes.ReplaceAll(text, []byte("<testsuites"), []byte("<testsuite"))
+	text = bytes.ReplaceAll(text, []byte("</testsuites"), []byte("</testsuite"))
+	suites, err := junit.Ingest(text)
+	if err != nil {
+		return err
+	}
+	all.isReported = all.isReported || len(suites) > 0
+	all.wasWhole = all.wasWhole || isRepaired
+	all.addSuites(suites, flakyFailures(text))
+	return nil
+}
+
+func (all *results) addSuites(suites []junit.Suite, flaky map[testID]error) {
+	for _, s := range suites {
+		for _, t := range s.Tests {
+			name := phrase.Cut(nameOf(s, t), longestMessage)
+			cause, hasFailed := errors.AsType[junit.Error](cmp.Or(t.Error, flaky[testID{t.Classname, t.Name}]))
+			all.times = append(all.times, t.Duration)
+			switch {
+			case hasFailed:
+				f := Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Status: comparedStatus(cause), Took: t.Duration}
+				all.failures = append(all.failures, f)
+			case t.Status == junit.StatusSkipped:
+				all.skipped = append(all.skipped, name)
+			default:
+				all.passed++
+			}
+		}
+		all.addSuites(s.Suites, flaky)
+	}
 }
 
 func nameOf(s junit.Suite, t junit.Test) string {

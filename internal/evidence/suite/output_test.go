@@ -15,7 +15,7 @@ func failuresOfFile(t *testing.T, name string) []Failure {
 	}
 	var r Reader
 	if filepath.Ext(name) == ".xml" {
-		return r.Failed(Try{}, "", [][]byte{text}).Failures
+		return r.Failed(Try{}, "", []Report{{Text: text}}).Failures
 	}
 	return r.Failed(Try{}, string(text), nil).Failures
 }
@@ -54,16 +54,16 @@ func TestFailure_ReportsTheTimeLimitOfItsRunner(t *testing.T) {
 
 func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
 	var r Reader
-	r.Passed(`{"Action":"output","Test":"TestCharges/once","Output":"    shop_test.go:9: placing an order\n"}`, nil)
+	r.ExitedWell(Try{}, `{"Action":"output","Test":"TestCharges/once","Output":"    shop_test.go:9: placing an order\n"}`, nil)
 	text, _ := os.ReadFile("testdata/go.jsonl")
-	if got := r.Failed(Try{}, string(text), [][]byte{[]byte("<damaged")}).Failures; len(got) != 1 || got[0].Assertion != "got 2 charges, want 1" {
+	if got := r.Failed(Try{}, string(text), []Report{{Text: []byte("<damaged")}}).Failures; len(got) != 1 || got[0].Assertion != "got 2 charges, want 1" {
 		t.Errorf("%+v", got)
 	}
 }
 
 func TestSameFailure_OfWholeOutputs(t *testing.T) {
 	var r Reader
-	r.Passed("..\nRan 2 tests", nil)
+	r.ExitedWell(Try{}, "..\nRan 2 tests", nil)
 	of := func(output string) Failure { return r.Failed(Try{}, output, nil).Failures[0] }
 	const pay, ship = "FAIL: pay\nAssertionError: 0 != 1\n", "FAIL: ship\nValueError: no parcel p-17\n"
 	known := of("FF\n" + pay + ship + "2 failures")
@@ -86,7 +86,7 @@ func TestSameFailure_OfWholeOutputs(t *testing.T) {
 
 func TestReader_NamesATestAsPytestDoes(t *testing.T) {
 	const report = `<testsuite name="pytest"><testcase classname="e2e.test_shop.TestPay" name="test_once[1.5]"><failure/></testcase></testsuite>`
-	if got := new(Reader).Failed(Try{}, "", [][]byte{[]byte(report)}).Failures[0].Test; got != "e2e/test_shop.py::TestPay::test_once[1.5]" {
+	if got := new(Reader).Failed(Try{}, "", []Report{{Text: []byte(report)}}).Failures[0].Test; got != "e2e/test_shop.py::TestPay::test_once[1.5]" {
 		t.Error(got)
 	}
 }
@@ -95,7 +95,7 @@ func TestReader_LimitsAReport(t *testing.T) {
 	nested := func(depth int, name string) Failure {
 		test := `<testcase name="` + name + `"><failure/></testcase>`
 		report := strings.Repeat("<testsuite>", depth) + test + strings.Repeat("</testsuite>", depth)
-		return new(Reader).Failed(Try{}, "no", [][]byte{[]byte(report)}).Failures[0]
+		return new(Reader).Failed(Try{}, "no", []Report{{Text: []byte(report)}}).Failures[0]
 	}
 	if got := nested(2000, "deep"); got.Test != "" {
 		t.Errorf("it has read %+v", got)
@@ -109,7 +109,7 @@ func TestReader_CountsTheTestsThatHaveRun(t *testing.T) {
 	const report = `<testsuite><testcase/><testcase/><testcase><skipped/></testcase></testsuite>`
 	const events = `{"Action":"pass","Test":"A"}` + "\n" + `{"Action":"skip","Test":"B"}` + "\n" + `{"Action":"pass"}`
 	var r Reader
-	if got := [...]int{r.Passed("", [][]byte{[]byte(report)}), r.Passed(events, nil), r.Passed("60 passed", nil)}; got != [...]int{2, 1, 0} {
+	if got := [...]int{r.ExitedWell(Try{}, "", []Report{{Text: []byte(report)}}).Tests, r.ExitedWell(Try{}, events, nil).Tests, r.ExitedWell(Try{}, "60 passed", nil).Tests}; got != [...]int{2, 1, 0} {
 		t.Error(got)
 	}
 }
@@ -117,7 +117,7 @@ func TestReader_CountsTheTestsThatHaveRun(t *testing.T) {
 func TestReader_SkipsTheNameThatPHPUnitPrintsFirst(t *testing.T) {
 	const report = `<testsuite><testcase name="testPay"><failure>Shop\PayTest::testPay
 Failed asserting that 2 matches expected 1.</failure></testcase></testsuite>`
-	if got := new(Reader).Failed(Try{}, "", [][]byte{[]byte(report)}).Failures[0]; got.Assertion != "Failed asserting that 2 matches expected 1." {
+	if got := new(Reader).Failed(Try{}, "", []Report{{Text: []byte(report)}}).Failures[0]; got.Assertion != "Failed asserting that 2 matches expected 1." {
 		t.Errorf("%+v", got)
 	}
 }
@@ -127,7 +127,7 @@ func TestReader_SaysWhyPytestCouldNotLoadAFile(t *testing.T) {
     import requests
 E   ModuleNotFoundError: No module named 'requests'</error></testcase></testsuite>`
 	const want = "test_pay failed: collection failure after ModuleNotFoundError: No module named 'requests'"
-	if got := new(Reader).Failed(Try{}, "", [][]byte{[]byte(report)}).Failures[0]; got.String() != want {
+	if got := new(Reader).Failed(Try{}, "", []Report{{Text: []byte(report)}}).Failures[0]; got.String() != want {
 		t.Error(got)
 	}
 }

@@ -135,7 +135,7 @@ func TestJudge_SeesTheStatusBehindTheMessageOfATest(t *testing.T) {
 	for compared, want := range map[string]Meaning{"500 == 201": Expected, "500 in (200, 201)": Expected, "409 == 201": Stopped, "500 == 1000": Stopped} {
 		report := `<testsuite><testcase name="a"><failure message="AssertionError: no order&#10;assert ` + compared + `"/></testcase></testsuite>`
 		try := Try{Legible: true, Errors: []string{"POST got 500"}, Stops: []Stop{{Error: "POST got 500", Refused: true}}}
-		try = new(Reader).Failed(try, "", [][]byte{[]byte(report)})
+		try = new(Reader).Failed(try, "", []Report{{Text: []byte(report)}})
 		f := try.Failures[0]
 		if got := (Study{}).Judge(try, f, Circumstances{AfterPass: true, HalfDone: true}); got != want || f.Gist() != "suite: a failed: AssertionError: no order" {
 			t.Errorf("%s: %v for %q", compared, got, f.Gist())

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 )
 
 // The limits of a reader.
@@ -18,82 +17,115 @@ const NoReport = "for the name and the assertion of each test, let the suite wri
 
 // Reader finds the failures in the tries of one suite. Its zero value is ready for use.
 type Reader struct {
-	usual map[string]bool // of the lines of tries that have passed: their fingerprint, or else markOfValues
+	usual       map[string]bool // of the lines of tries that have passed: their fingerprint, or else markOfValues
+	ignored     map[string]bool // by the name of a test
+	hasReported bool            // a try that has passed had a report
+
+	// IgnoresAll makes ExitedWell ignore each test that fails, from then on.
+	IgnoresAll bool
 }
 
-// Passed takes the output of a try that has passed. Such lines say nothing about a failure. It returns how many tests have run;
-// 0 if the suite does not say.
-func (r *Reader) Passed(output string, reports [][]byte) (tests int) {
+// Ignore takes tests that fail without faults, although the suite exits with 0. Their failures no longer count.
+func (r *Reader) Ignore(tests ...string) {
+	if r.ignored == nil {
+		r.ignored = map[string]bool{}
+	}
+	for _, test := range tests {
+		r.ignored[test] = true
+	}
+}
+
+// reading is the output and the reports of one try.
+type reading struct {
+	results
+	lines   []string
+	goTests []goTest // that have failed
+	// isAborted means that the failures are from the output of Go, and that this does not tie them to single tests.
+	isAborted bool
+}
+
+// read prefers JUnit XML to the output of Go, unless only that has a failure.
+func (r *Reader) read(output string, reports []Report) reading {
+	run, plain := decodeGoTest(output)
+	lines := slices.DeleteFunc(withoutColours(plain), func(line string) bool { return strings.TrimSpace(line) == "" })
+	isVerbose := !run.isReported
+	if isVerbose {
+		run = decodeVerboseGoTest(lines)
+	}
+	got := reading{results: resultsOfJUnit(reports), lines: lines, goTests: run.failed}
+	ofGo := r.resultsOfGo(run)
+	saysMore := !got.isReported || len(ofGo.failures) > 0 || ofGo.passed > got.passed
+	if len(got.failures) == 0 && saysMore {
+		ofGo.unread = got.unread
+		ofGo.wasWhole = isVerbose
+		got.results = ofGo
+		got.isAborted = len(run.failed) == 0 || (isVerbose && slices.ContainsFunc(lines, goAbort.MatchString))
+	}
+	got.addReruns(lines)
+	return got
+}
+
+// ExitedWell returns a try whose exit code was 0 with the results of its tests. It has failed if one of them has.
+func (r *Reader) ExitedWell(try Try, output string, reports []Report) Try {
+	got := r.read(output, reports)
+	got.isReported = got.isReported || r.hasReported // a runner that crashes behind a pipe only leaves its report out
+	if r.IgnoresAll {
+		for _, f := range got.failures {
+			r.Ignore(f.Test)
+		}
+	}
+	try = got.without(r.ignored).addTo(try)
+	if !try.HasFailed() {
+		r.hasReported = got.isReported
+		r.learnUsual(got)
+	}
+	return try
+}
+
+// learnUsual takes a try that has passed. Its lines say nothing about a failure, except for those of ignored tests.
+func (r *Reader) learnUsual(pass reading) {
 	if r.usual == nil {
 		r.usual = map[string]bool{}
 	}
-	_, inOutput, plain := decodeGoTest(output)
-	for _, line := range withoutColours(plain) {
-		if len(r.usual) < mostUsualLines {
+	isOfFailure := map[string]bool{}
+	for _, t := range pass.goTests {
+		for _, line := range t.lines {
+			isOfFailure[line] = true
+		}
+	}
+	for _, line := range pass.lines {
+		if len(r.usual) < mostUsualLines && !isOfFailure[line] {
 			r.usual[cmp.Or(fingerprint(line), markOfValues(line))] = true
 		}
 	}
-	_, inText := decodeVerboseGoTest(withoutColours(plain))
-	return max(testsIn(reports), cmp.Or(inOutput, inText))
 }
 
-func testsIn(reports [][]byte) (tests int) {
-	for _, report := range reports {
-		if n, isFit := surveyJUnit(report); isFit {
-			tests += n
-		}
+// Failed returns a try with another exit code, with the results of its tests: at least one failure.
+func (r *Reader) Failed(try Try, output string, reports []Report) Try {
+	got := r.read(output, reports)
+	if len(got.failures) == 0 || got.isAborted {
+		return r.failedAsWhole(try, got)
 	}
-	return tests
+	if got.wasWhole {
+		former := failureOfOutput(got.lines, r.unusual(got.lines))
+		try.Former = &former
+	}
+	if rest := got.without(r.ignored); len(rest.failures) > 0 {
+		return rest.addTo(try)
+	}
+	return got.addTo(try)
 }
 
-// Failed returns a try that has failed with the results of its tests: at least one failure. "reports" are the XML files that it has written.
-func (r *Reader) Failed(try Try, output string, reports [][]byte) Try {
-	var inReports []Failure
-	var times []time.Duration
-	for _, report := range reports {
-		suites := suitesInJUnit(report)
-		inReports = append(inReports, failuresInSuites(suites)...)
-		times = append(times, timesInSuites(suites)...)
+// failedAsWhole returns a try with one failure that stands for all its output.
+func (r *Reader) failedAsWhole(try Try, got reading) Try {
+	whole := failureOfOutput(got.lines, r.unusual(got.lines))
+	if name := goTestOfFailure(got.lines); name != "" {
+		former := whole
+		try.Former = &former
+		whole.Heading = name
 	}
-	if len(inReports) > 0 {
-		try.Failures = inReports[:min(len(inReports), mostFailures)]
-		try.Tests = max(0, testsIn(reports)-len(inReports))
-		try.markBrief(times)
-		try.markCutShort(times)
-		return try
-	}
-	failed, passed, plain := decodeGoTest(output)
-	if len(failed) == 0 {
-		lines := slices.DeleteFunc(withoutColours(plain), func(line string) bool { return strings.TrimSpace(line) == "" })
-		whole := failureOfOutput(lines, r.unusual(lines))
-		failed, passed = decodeVerboseGoTest(lines)
-		if len(failed) == 0 {
-			if name := goTestOfFailure(lines); name != "" {
-				former := whole
-				try.Former = &former
-				whole.Heading = name
-			}
-			whole.Course = r.coursesUntilAbort(lines)
-			try.Failures = []Failure{whole}
-			return try
-		}
-		try.Former = &whole
-	}
-	try.Tests = passed
-	var parents []Failure
-	for _, t := range failed {
-		own := r.unusual(t.lines)
-		switch {
-		case !slices.ContainsFunc(failed, t.isParentOf):
-			try.Failures = append(try.Failures, r.failureOf(t, own))
-		case !slices.ContainsFunc(own, placed.MatchString): // it has failed only because its subtest has
-			try.Tests++
-		case try.Former != nil: // otherwise users' files have no entry for it
-			parents = append(parents, r.failureOf(t, own))
-		}
-	}
-	try.Failures = append(try.Failures, parents...)
-	return try
+	whole.Course = r.coursesUntilAbort(got.lines)
+	return results{failures: []Failure{whole}, skipped: got.skipped, unread: got.unread}.addTo(try)
 }
 
 func (r *Reader) unusual(lines []string) []string {

@@ -89,7 +89,7 @@ func (s Study) MayBeStopped(t Try) bool { return !s.isAnswered(t) }
 func (s Study) calmPasses() []Try { return slices.DeleteFunc(slices.Clone(s.Calm), Try.HasFailed) }
 
 func (s Study) isFlaky(f Failure) bool {
-	return slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.Has(f) })
+	return slices.ContainsFunc(s.Calm, func(calm Try) bool { return calm.Has(f) || calm.ignores(f) })
 }
 
 // IsFlake reports whether calm tries have all the failures and the errors of a try.

@@ -102,7 +102,7 @@ func TestStudy_JudgeTellsATimeLimitFromAWrongResult(t *testing.T) {
 		{0.1, 2, "the order took 2.01 s", Waited},
 	} {
 		try := Try{Legible: true, Slowest: 2003 * time.Millisecond}
-		try = new(Reader).Failed(try, "", [][]byte{fmt.Appendf(nil, report, c.other, c.took, c.says)})
+		try = new(Reader).Failed(try, "", []Report{{Text: fmt.Appendf(nil, report, c.other, c.took, c.says)}})
 		if got := (Study{Calm: passes(5)}).Judge(try, try.Failures[0], Circumstances{AfterPass: true, HalfDone: true}); got != c.want {
 			t.Errorf("%+v: %v", c, got)
 		}

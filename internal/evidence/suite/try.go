@@ -15,7 +15,7 @@ type Try struct {
 	ErrorCounts map[string]int `json:"error_counts,omitempty"` // without those of reads that were answered, apart from 429, since a test may poll
 	Tests       int            `json:"tests,omitempty"`        // how many have passed; 0: unknown
 	Writes      Writes         `json:"writes,omitzero"`
-	// Former stands for all output of "go test -v". Users' files quote it from releases that did not read its single tests.
+	// Former stands for all output, such as that of "go test -v". Users' files quote it from releases that did not read its single tests.
 	Former *Failure `json:"former,omitempty"`
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
@@ -26,9 +26,18 @@ type Try struct {
 	Slowest time.Duration   `json:"slowest,omitempty"` // of its requests
 	Served  time.Duration   `json:"served,omitempty"`  // the time of all that succeeded
 	Polls   int             `json:"polls,omitempty"`   // reads that are repeated after a pause, without a write between
+
+	Skipped      []string `json:"skipped,omitempty"`       // the first of the tests that were skipped
+	SkippedCount int      `json:"skipped_count,omitempty"` // all of them
+	Unread       []string `json:"unread,omitempty"`        // each report that could not be read, as "FILE: why"
+	Ignored      []string `json:"ignored,omitempty"`       // tests that have failed, and are not among Failures: see [Reader.Ignore]
+	IsEmpty      bool     `json:"empty,omitempty"`         // its report has no test, apart from skipped and ignored ones
 }
 
-// HasFailed reports whether the suite has ended by itself with an error.
+// ignores reports whether the test of a failure has failed in the try without counting.
+func (t Try) ignores(f Failure) bool { return slices.Contains(t.Ignored, f.Test) }
+
+// HasFailed reports whether the suite has ended by itself with an error, or with a failure in its report.
 func (t Try) HasFailed() bool { return len(t.Failures) > 0 }
 
 // LacksReport reports whether the suite has failed, and has not said which tests did.

@@ -15,7 +15,7 @@ func TestJudge_TheWaitOfAnotherTestIsNoExcuse(t *testing.T) {
 		other, own float64
 		want       Meaning
 	}{"another test": {2.1, 0.1, Wrong}, "this test": {0.1, 2.1, Waited}, "a hook": {0.1, 0.1, Waited}} {
-		try := new(Reader).Failed(tape.Try(), "", [][]byte{fmt.Appendf(nil, report, c.other, c.own)})
+		try := new(Reader).Failed(tape.Try(), "", []Report{{Text: fmt.Appendf(nil, report, c.other, c.own)}})
 		if got := (Study{Calm: []Try{tape.Try()}}).Judge(try, try.Failures[0], Circumstances{AfterPass: true}); got != c.want {
 			t.Errorf("%s has waited: %v", name, got)
 		}

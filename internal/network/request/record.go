@@ -61,6 +61,9 @@ type Record struct {
 	Bytes      int     `json:"bytes,omitempty"`  // of a turn
 	Phase      Phase   `json:"phase,omitempty"`  // in which it ended
 
+	// ErrorInside describes an error that came with a status of success, as in GraphQL. Only stored records have it.
+	ErrorInside string `json:"error_inside,omitempty"`
+
 	// Call is Sent of the client's request that has caused this one or is this one, or else NoCall or SeveralCalls.
 	Call int64 `json:"call,omitempty"`
 

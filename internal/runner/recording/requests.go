@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/evidence/writelog"
 	"whitewater/internal/network"
 	"whitewater/internal/network/lan"
@@ -190,6 +191,13 @@ func (l *Requests) noteResting(tally *request.Tally) {
 	}
 }
 
+// noteErrorInside keeps what the judge needs of a reply's body, which is not stored.
+func noteErrorInside(r *request.Record) {
+	if r.Outcome != request.Error {
+		r.ErrorInside, _ = suite.ErrorInside(request.ValuesOf(r).Exchange, r.Name)
+	}
+}
+
 func (l *Requests) write(folder *runfolder.Folder, tally *request.Tally, ended <-chan struct{}) error {
 	file, err := createRotating(folder.Dir, runfolder.RequestsFile, runfolder.OlderRequestsFile)
 	if err != nil {
@@ -211,6 +219,7 @@ func (l *Requests) write(folder *runfolder.Folder, tally *request.Tally, ended <
 		hasMissed := l.missed > 0
 		l.mu.Unlock()
 		for i := range batch {
+			noteErrorInside(&batch[i])
 			batch[i] = tally.Add(batch[i])
 			err = cmp.Or(err, encoder.Encode(&batch[i])) // a pointer saves an allocation
 		}

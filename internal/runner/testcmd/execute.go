@@ -42,9 +42,9 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	if err != nil { // the judge misses the command, and sees why the service is down
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
-	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, work: c.o.Dir.Path(runfolder.CommandsWork)}
+	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, logs: logs, work: c.o.Dir.Path(runfolder.CommandsWork)}
 	if command.Suite && c.o.SuiteService != nil {
-		on = c.o.SuiteService.Host
+		on = renewed(c.o.SuiteService)
 		results.written = c.o.SuiteService.Written
 	}
 	if command.Suite {

@@ -18,13 +18,13 @@ const pytestReport = "whitewater-pytest.xml"
 var ownReport = regexp.MustCompile(`--junit-?xml|no:junitxml`)
 
 // pytestEnv returns the variable that makes pytest write its report into a folder; none if the user has a say about that report.
-// "options" is the user's value of the variable. The suite's line for the shell runs in "dir".
+// "options" is the user's value of the variable. The suite's line for the shell runs in "dir". With -rfER, the summary also names reruns.
 func pytestEnv(options, line, dir, work string) []string {
 	if ownReport.MatchString(options+" "+line) || slices.ContainsFunc(pytestSettings(line, dir), choosesReport) {
 		return nil
 	}
 	path := strings.ReplaceAll(filepath.Join(work, pytestReport), "'", `'"'"'`)
-	return []string{pytestOptions + "=" + strings.TrimSpace("--junitxml='"+path+"' "+options)}
+	return []string{pytestOptions + "=" + strings.TrimSpace("--junitxml='"+path+"' -rfER "+options)}
 }
 
 // pytestSettings returns the files that pytest may read for a line: those in and above each path that the line may name.

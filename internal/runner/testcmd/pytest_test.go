@@ -16,7 +16,7 @@ func TestPytestEnv_KeepsTheChoicesOfTheUser(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ options, line, want string }{
-		{"-x", "pytest e2e", "PYTEST_ADDOPTS=--junitxml='/my work/whitewater-pytest.xml' -x"},
+		{"-x", "pytest e2e", "PYTEST_ADDOPTS=--junitxml='/my work/whitewater-pytest.xml' -rfER -x"},
 		{"--junitxml=a.xml", "pytest", ""},
 		{"", "pytest -p no:junitxml", ""},
 		{"", "pytest own/test_a.py", ""},

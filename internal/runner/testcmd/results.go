@@ -1,6 +1,9 @@
 package testcmd
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -21,6 +24,9 @@ const (
 	mostReportBytes = 16 << 20
 	mostWorkFiles   = 20_000
 )
+
+// onlyInReport says how a suite has failed whose exit code hides that.
+const onlyInReport = "despite exit status 0"
 
 // reportFiles has the time of the last change of each XML file in a folder.
 type reportFiles map[string]time.Time
@@ -44,33 +50,40 @@ func reportsIn(dir string) reportFiles {
 	return files
 }
 
-// readSince returns the content of the files that have changed, by their names. It leaves out those that exceed the limit.
-func (files reportFiles) readSince(before reportFiles) (reports [][]byte) {
+// readSince returns the files that have changed, by their names.
+func (files reportFiles) readSince(before reportFiles) (reports []suite.Report) {
 	left := int64(mostReportBytes)
 	for _, path := range slices.Sorted(maps.Keys(files)) {
 		if files[path].Equal(before[path]) {
 			continue
 		}
-		report := readReport(path, left)
-		left -= int64(len(report))
-		reports = append(reports, report)
+		text, err := readReport(path, left)
+		if failed, hasPath := errors.AsType[*fs.PathError](err); hasPath { // that path differs from run to run
+			err = failed.Err
+		}
+		left = max(0, left-int64(len(text)))
+		reports = append(reports, suite.Report{Name: filepath.Base(path), Text: text, Err: err})
 	}
 	return reports
 }
 
-// readReport returns nothing for a file that is too large, or that a service has just replaced with a link or a pipe.
-func readReport(path string, most int64) []byte {
+// readReport refuses a file that a service has just replaced with a link or a pipe. Of one that is too large, it returns the beginning.
+func readReport(path string, most int64) ([]byte, error) {
+	const beginning = 512
 	file, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
 	if err != nil {
-		return nil
+		return nil, err
 	}
 	defer file.Close()
 	info, err := file.Stat()
-	if err != nil || !info.Mode().IsRegular() || info.Size() > most {
-		return nil
+	if err != nil || !info.Mode().IsRegular() {
+		return nil, cmp.Or(err, errors.New("it is no regular file"))
 	}
-	report, _ := io.ReadAll(io.LimitReader(file, most)) // a part is no report
-	return report
+	if info.Size() > most {
+		text, err := io.ReadAll(io.LimitReader(file, beginning))
+		return text, cmp.Or(err, fmt.Errorf("the reports of one run exceed %d MiB", mostReportBytes>>20))
+	}
+	return io.ReadAll(io.LimitReader(file, most))
 }
 
 // end returns the last bytes; none if the file cannot be read.
@@ -89,6 +102,7 @@ func (o output) end(most int64) []byte {
 type suiteResults struct {
 	reader         *suite.Reader
 	stdout, stderr output
+	logs           string // see [runfolder.Execution]
 	work           string
 	written        []string // further folders that may get reports
 	before         reportFiles
@@ -107,12 +121,19 @@ func (r suiteResults) addTo(x *runfolder.Execution) {
 	said := strings.Join([]string{string(r.stdout.end(mostOutput)), string(r.stderr.end(mostOutput))}, "\n")
 	switch x.Outcome {
 	case runfolder.Succeeded:
-		x.Seen.Tests = r.reader.Passed(said, r.reports().readSince(r.before))
+		x.Seen = r.reader.ExitedWell(x.Seen, said, r.reports().readSince(r.before))
 	case runfolder.Failed:
 		x.Seen = r.reader.Failed(x.Seen, said, r.reports().readSince(r.before))
-		x.Said = suite.Describe(x.Seen.Failures)
 	}
-	if !x.Seen.HasFailed() {
+	if x.Seen.HasFailed() && x.Outcome == runfolder.Succeeded {
+		x.Outcome = runfolder.Failed
+		x.How = onlyInReport
+		x.Logs = r.logs
+		_, x.Last = lastWords(r.stdout.lines(), r.stderr.lines())
+	}
+	if x.Seen.HasFailed() {
+		x.Said = suite.Describe(x.Seen.Failures)
+	} else {
 		x.Seen.Writes.Sent = nil
 	}
 	_ = os.Remove(filepath.Join(r.work, pytestReport)) // it may quote secrets, and they are not hidden in this folder

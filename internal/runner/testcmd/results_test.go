@@ -1,12 +1,13 @@
 package testcmd
 
 import (
-	"bytes"
 	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
+
+	"whitewater/internal/runfolder"
 )
 
 func TestReports_OfPytestDoNotStay(t *testing.T) {
@@ -23,7 +24,26 @@ func TestReports_LeaveOutHugeFilesAndLinks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := bytes.Join(reportsIn(dir).readSince(nil), nil); string(got) != "own" || readReport(link, 100) != nil {
-		t.Errorf("it has read %d bytes, or a link", len(got))
+	got := reportsIn(dir).readSince(nil)
+	if len(got) != 2 || got[0].Err == nil || len(got[0].Text) > 1024 || string(got[1].Text) != "own" {
+		t.Errorf("it has read %.100v", got)
+	}
+	if _, err := readReport(link, 100); err == nil {
+		t.Error("it has read a link")
+	}
+}
+
+func TestReports_CountBehindAPipe(t *testing.T) {
+	b := suiteBed(t, `[ -e broken ] && f='<failure/>'
+echo "<testsuite><testcase name='old'><failure/></testcase><testcase name='pay'>$f</testcase></testsuite>" >"$WHITEWATER_WORK/a.xml"`)
+	if err := b.TrySuite(t.Context(), time.Minute, false); err != nil {
+		t.Fatal(err)
+	}
+	b.o.Recovery = time.Minute
+	if err := os.WriteFile(filepath.Join(b.o.SuiteDir, "broken"), nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if x := b.RunSuiteOnce(t.Context()); x.Ended != runfolder.Failed || x.Said != "pay failed" || len(x.Seen.Ignored) != 1 {
+		t.Errorf("%+v", x)
 	}
 }

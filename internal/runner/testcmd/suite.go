@@ -49,11 +49,13 @@ func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit
 
 // TrySuite returns an error unless the suite, if any, passes twice: one that cannot be repeated would fail after any fault. It waits for a
 // system that still refuses requests, or lacks data. "limit" is for one run. "disturbed" says that a fault has hit the start.
+// Tests that keep failing although the exit code is 0 give no error, and are ignored from then on.
 func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed bool) error {
 	const longRun = time.Minute // nobody wants to wait for its third failure
 	if !c.o.hasSuite() {
 		return nil
 	}
+	defer func() { c.results.IgnoresAll = false }()
 	began := time.Now()
 	for passes, failures := 0, 0; ctx.Err() == nil; {
 		isEarly := time.Since(began) < c.o.Recovery
@@ -76,7 +78,12 @@ func (c *Composer) TrySuite(ctx context.Context, limit time.Duration, disturbed 
 		if !mayWarmUp {
 			failures++
 		}
-		isHopeless := failures == suite.DecidingFailures || (failures > 0 && took > longRun && !disturbed)
+		isHopeless := failures >= suite.DecidingFailures || (failures > 0 && took > longRun && !disturbed)
+		if isHopeless && x.How == onlyInReport && !disturbed {
+			c.results.IgnoresAll = true
+			failures = 0
+			continue
+		}
 		if ctx.Err() == nil && (isHopeless || x.Outcome != runfolder.Tolerated) {
 			c.makeFinal(x)
 			return c.unfitError(x, passes, disturbed)
@@ -102,7 +109,9 @@ func (c *Composer) announcePass(what string, failures int, limit time.Duration) 
 func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bool) error {
 	said := fmt.Sprintf("%s (%s)", cmp.Or(last.Said, "no output"), last.How)
 	output := fmt.Sprintf("its output is in %sstdout.log and stderr.log", c.o.Dir.Path(last.Logs))
-	if last.Seen.LacksReport() {
+	if len(last.Seen.Unread) > 0 {
+		output += "; " + suite.DescribeUnread(last.Seen.Unread[0])
+	} else if last.Seen.LacksReport() {
 		output += "; " + suite.NoReport
 	}
 	if disturbed {
@@ -203,6 +212,10 @@ func (c *Composer) finishSuite(ctx context.Context) {
 		end := c.announcePass(fmt.Sprintf("pass %d of at least %d of the suite after the faults", row.passes+1, row.least()), failures, limit)
 		x := c.runSuite(ctx, runfolder.Eventually, limit, hungError(limit))
 		end()
+		if x.Seen.IsEmpty && c.SuiteSize().Tests > 0 && !isPastDeadline { // tests may skip themselves while the system recovers
+			_ = sleep.For(ctx, suitePause)
+			continue
+		}
 		if x.Outcome == runfolder.Succeeded {
 			row.pass(suite.Size{Tests: x.Seen.Tests, Time: time.Duration(x.To - x.From)})
 			if row.isLongEnough() {

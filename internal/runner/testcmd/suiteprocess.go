@@ -1,6 +1,7 @@
 package testcmd
 
 import (
+	"errors"
 	"os"
 	"slices"
 	"strings"
@@ -9,6 +10,23 @@ import (
 )
 
 func (o Options) hasSuite() bool { return o.Suite != "" || o.SuiteService != nil }
+
+// renewed returns the host of a service, with a new container. If none can be made, the next start says why.
+func renewed(service *host.Job) host.Host {
+	if err := service.Renew(); err != nil {
+		return brokenHost{service.Host, err}
+	}
+	return service.Host
+}
+
+// brokenHost can start nothing.
+type brokenHost struct {
+	host.Host
+	why error
+}
+
+// Start hides the kind of the error, which says nothing about the command.
+func (h brokenHost) Start(host.Command) (host.Process, error) { return nil, errors.New(h.why.Error()) }
 
 // suiteProcess returns the command that runs the suite once. "work" is the working folder of the test commands.
 func (o Options) suiteProcess(work string) host.Command {

@@ -50,7 +50,7 @@ func (reader *Reader) ReadCall(r request.Record) suite.Request {
 		one.Error = describe(r)
 		one.Unsent = r.Name == request.Connect
 		one.Refused = r.Outcome != request.Error || protocols.Meaning(r) == request.Unavailable || serverError.MatchString(r.Status)
-	} else if text, blamesServer := errorInside(request.ValuesOf(&r).Exchange, r.Name); text != "" {
+	} else if text, blamesServer := suite.ErrorInside(request.ValuesOf(&r).Exchange, r.Name); text != "" {
 		one.Error = fmt.Sprintf("`%s` to %s got %s", r.Name, r.To, text)
 		one.Refused = blamesServer
 	}

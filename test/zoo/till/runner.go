@@ -27,15 +27,40 @@ func runSuite(name string) error {
 	report := "<testsuite>"
 	for n, run := range tests {
 		began := time.Now()
-		err := run(fmt.Sprintf("%08x-0000-4000-8000-%012x", rand.Uint32(), rand.Int64N(1<<48)))
+		err := run(newID())
 		report += fmt.Sprintf(`<testcase name="test_%c" time="%.3f">`, 'a'+n, time.Since(began).Seconds())
-		if err != nil {
+		switch {
+		case errors.Is(err, errSkipped):
+			report += "<skipped/>"
+		case errors.As(err, new(retriedError)):
+			report += `<flakyFailure message="` + html.EscapeString(err.Error()) + `"/>`
+		case err != nil:
 			report += `<failure message="` + html.EscapeString(err.Error()) + `"/>`
+			failures = errors.Join(failures, err)
 		}
 		report += "</testcase>"
-		failures = errors.Join(failures, err)
 	}
 	return errors.Join(failures, os.WriteFile(workFile("junit.xml"), []byte(report+"</testsuite>"), 0o644))
+}
+
+func newID() string {
+	return fmt.Sprintf("%08x-0000-4000-8000-%012x", rand.Uint32(), rand.Int64N(1<<48))
+}
+
+var errSkipped = errors.New("skipped")
+
+// retriedError is the failure of a test that has then passed.
+type retriedError struct{ error }
+
+// withRetry runs a test again if it fails.
+func withRetry(run test) test {
+	return func(id string) error {
+		err := run(id)
+		if err != nil && run(newID()) == nil {
+			return retriedError{err}
+		}
+		return err
+	}
 }
 
 func workFile(name string) string { return filepath.Join(os.Getenv("WHITEWATER_WORK"), name) }

@@ -33,6 +33,11 @@ func suites() map[string][]test {
 		"dropped-job":           {job("/careless-jobs")},
 		"doubled-job":           {job("/eager-jobs")},
 		"time-limit":            {withTimeLimit(buy("/orders"))},
+		"renewal-beside-broken": {buy("/renewals"), lookElsewhere(chargedOnce)},
+		"order-beside-broken":   {buy("/orders"), lookElsewhere(chargedOnce)},
+		"retried-renewal":       {withRetry(buy("/renewals"))},
+		"retried-order":         {withRetry(buy("/orders"))},
+		"skipped":               {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
 		"flaky":                 {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
 	}
 }

@@ -11,7 +11,7 @@ services:
     command: [run]
     working_dir: /e2e
     environment: {URL: "http://web/greeting"}
-    volumes: [./e2e:/e2e]
+    volumes: [./e2e:/e2e, /scratch]
     depends_on: [web]
 volumes: {site: {}}
 x-whitewater: {recovery: 1s}

@@ -47,6 +47,7 @@ type Config struct {
 // Host implements [host.Host] with an image on a machine. The node's folder has the same path inside.
 type Host struct {
 	*machine.Host
+	name     string
 	image    image.Image
 	site     mounts
 	root     mount
@@ -69,7 +70,7 @@ type Host struct {
 
 // NewHost mounts an image. The caller must be a site.
 func NewHost(c Config) (_ *Host, err error) {
-	h := &Host{image: c.Image, storage: cmp.Or(c.Storage, new(Storage)), job: c.Job, limits: c.System.Limits(), oneID: ids.Missing() != nil}
+	h := &Host{name: c.Name, image: c.Image, storage: cmp.Or(c.Storage, new(Storage)), job: c.Job, limits: c.System.Limits(), oneID: ids.Missing() != nil}
 	plain := *c.System
 	plain.OrdinaryUser, plain.Path = false, nil
 	base := c.Config
@@ -87,13 +88,16 @@ func NewHost(c Config) (_ *Host, err error) {
 	return h, nil
 }
 
+// rootOverlay is the name of the overlay of the image.
+const rootOverlay = "root"
+
 // prepare makes what lasts as long as the host.
 func (h *Host) prepare(c Config) (err error) {
 	if err := errors.Join(h.Files().Make("."), h.site.open(path.Join(h.Place().ImageDir(), system.Shield))); err != nil {
 		return err
 	}
 	h.root = mount{Target: "/", ReadOnly: c.System.ReadOnly}
-	if h.root.Source, err = h.site.overlay("root", h.image.Root); err != nil {
+	if h.root.Source, err = h.site.overlay(rootOverlay, h.image.Root); err != nil {
 		return err
 	}
 	if err := makeKernelFolders(h.root.Source); err != nil {
@@ -109,17 +113,22 @@ func (h *Host) prepare(c Config) (err error) {
 	if err := h.SetNames("", ""); err != nil {
 		return err
 	}
-	errs := []error{
-		v.replace("/etc/hostname", []byte(c.Name+"\n")), v.open(h.Place().Dir), h.give(h.Place().Dir, h.user.User, h.user.Group), h.planVolumes(c),
-	}
+	err = errors.Join(h.give(h.Place().Dir, h.user.User, h.user.Group), h.planVolumes(c), h.addOwnFiles())
+	h.dir = path.Join("/", cmp.Or(c.System.WorkingDir, h.image.Config.WorkingDir))
+	h.setVariables(c)
+	return err
+}
+
+// addOwnFiles adds what a new container has beyond its image.
+func (h *Host) addOwnFiles() error {
+	v := view{h.root}
+	errs := []error{v.replace("/etc/hostname", []byte(h.name+"\n")), v.open(h.Place().Dir)}
 	if _, err := os.Lstat(v.file("/tmp")); err != nil { // the way to the node's folder would otherwise make one that only root can write to
 		errs = append(errs, makeFolders(v.file("/tmp")), os.Chmod(v.file("/tmp"), 0o777|os.ModeSticky))
 	}
-	if c.System.Compose { // scripts look for it
+	if h.System.Compose { // scripts look for it
 		errs = append(errs, v.replace("/.dockerenv", nil))
 	}
-	h.dir = path.Join("/", cmp.Or(c.System.WorkingDir, h.image.Config.WorkingDir))
-	h.setVariables(c)
 	return errors.Join(errs...)
 }
 

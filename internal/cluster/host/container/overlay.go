@@ -60,7 +60,9 @@ func (m *mounts) overlay(name, lower string) (string, error) {
 		if err := errors.Join(os.MkdirAll(upper, 0o755), os.Chmod(upper, info.Mode()), os.RemoveAll(work), os.Mkdir(work, 0o700)); err != nil {
 			return "", err
 		}
-		m.work = append(m.work, work)
+		if !slices.Contains(m.work, work) {
+			m.work = append(m.work, work)
+		}
 		if err = mountOverlay(lower, upper, work, point); err == nil {
 			m.points = append(m.points, point)
 			m.changes[point] = upper

@@ -32,6 +32,8 @@ type volume struct {
 	overlay  string  // the root of the overlay that has Source; "": none
 	outer    *volume // the host path of which Source is a part; nil: none
 	inMemory bool    // Source is emptied at each start of the main process
+
+	isAnonymous bool // it has neither a name nor a host path
 }
 
 // isWritable reports whether the container can change files on a disk through this mount.
@@ -108,6 +110,7 @@ func (h *Host) planVolume(c Config, v system.Volume) (volume, error) {
 		planned.onDisk = name
 	}
 	if v.HostPath == "" {
+		planned.isAnonymous = v.Name == ""
 		return planned, nil
 	}
 	resolved, err := filepath.EvalSymlinks(v.HostPath)

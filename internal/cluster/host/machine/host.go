@@ -107,6 +107,17 @@ func (h *Host) PowerOff(keepMonotonic bool) {
 	if h.restarts = []Clock{Uptime}; !keepMonotonic {
 		h.restarts = append(h.restarts, Monotonic)
 	}
+	h.discardLocked()
+}
+
+// Discard ends the machine like PowerOff, but the clocks of the next one go on.
+func (h *Host) Discard() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.discardLocked()
+}
+
+func (h *Host) discardLocked() {
 	if h.machine != nil {
 		h.machine.Close()
 		h.machine = nil

@@ -1,4 +1,4 @@
-package testcmd
+package suite
 
 import (
 	"testing"
@@ -23,18 +23,9 @@ func TestErrorInside(t *testing.T) {
 		{"POST /graphql mutation Pay", "", `{"errors": [{"message": "no"}]}`, true, false},
 		{"GET /jobs/{}", "", `{"errors": [{}], "error": {"code": 1}}`, false, false},
 	} {
-		text, blamesServer := errorInside(&request.Exchange{Body: []byte(`{"jsonrpc": "2.0", "id": 1}`), Location: c.location, Reply: []byte(c.reply)}, c.name)
+		text, blamesServer := ErrorInside(&request.Exchange{Body: []byte(`{"jsonrpc": "2.0", "id": 1}`), Location: c.location, Reply: []byte(c.reply)}, c.name)
 		if (text != "") != c.isError || blamesServer != c.blamesServer {
 			t.Errorf("%+v: got %q and %v", c, text, blamesServer)
-		}
-	}
-}
-
-func TestReader_TakesAQuestionForTheVersionForNoWork(t *testing.T) {
-	for name, want := range map[string]bool{"SELECT version": false, "SELECT FROM jobs": true} {
-		r := request.Record{Kind: request.Kind{From: "api", To: "db", Protocol: "postgres", Name: name}, Outcome: request.OK}
-		if _, isWork := new(Reader).Read(r); isWork != want {
-			t.Error(name)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package testcmd
+package suite
 
 import (
 	"bytes"
@@ -8,30 +8,32 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 )
 
-var ofServer = regexp.MustCompile("^" + suite.OAuthErrorsOfServer + "$")
+var ofServer = regexp.MustCompile("^" + OAuthErrorsOfServer + "$")
 
 // lostDatabase matches the states of SQL for a connection that has failed. A server may pass one on as its own code.
 var lostDatabase = regexp.MustCompile(`^(HY000|08\w{3}|57P0\d)$`)
 
+// RedirectOfClient is an error of OAuth that does not blame the server, such as access_denied.
+const RedirectOfClient = "a redirect with an error"
+
 // internalErrorOfRPC is that of JSON-RPC.
 const internalErrorOfRPC = -32603
 
-// errorInside finds the errors that OAuth, JSON-RPC and GraphQL send with a status of success. It returns "" if a reply has none.
+// ErrorInside finds the errors that OAuth, JSON-RPC and GraphQL send with a status of success. It returns "" if a reply has none.
 // Its text has nothing of the reply, which may hold a secret.
-func errorInside(x *request.Exchange, name string) (text string, blamesServer bool) {
+func ErrorInside(x *request.Exchange, name string) (text string, blamesServer bool) {
 	if x == nil {
 		return "", false
 	}
 	if to, err := url.Parse(x.Location); err == nil {
 		parameters, _ := url.ParseQuery(to.RawQuery + "&" + to.Fragment) // it returns those that are well-formed
 		if code := parameters.Get("error"); ofServer.MatchString(code) {
-			return suite.RedirectOfServer, true
+			return RedirectOfServer, true
 		} else if code != "" {
-			return "a redirect with an error", false
+			return RedirectOfClient, false
 		}
 	}
 	var reply struct {

@@ -1,0 +1,52 @@
+package suite
+
+import (
+	"slices"
+	"time"
+)
+
+// mostNames limits the skipped tests and the unread reports that a try names.
+const mostNames = 20
+
+// results is what one run of a suite says about its single tests.
+type results struct {
+	failures []Failure
+	passed   int
+	parents  int // Go tests that have failed only because a subtest has
+	skipped  []string
+	ignored  []string
+	times    []time.Duration // of all tests in JUnit XML
+	unread   []string
+
+	isReported bool // the run has a report, even if that has no test
+	wasWhole   bool // an earlier release has taken all output for one failure: see [Try.Former]
+}
+
+// without returns the results with the failures of some tests ignored.
+func (all results) without(tests map[string]bool) results {
+	failures := all.failures
+	all.failures = nil
+	for _, f := range failures {
+		if tests[f.Test] {
+			all.ignored = append(all.ignored, f.Test)
+		} else {
+			all.failures = append(all.failures, f)
+		}
+	}
+	slices.Sort(all.ignored)
+	all.ignored = slices.Compact(all.ignored)
+	return all
+}
+
+func (all results) addTo(try Try) Try {
+	try.Failures = all.failures[:min(len(all.failures), mostFailures)]
+	try.Tests = all.passed + all.parents
+	try.Skipped = all.skipped[:min(len(all.skipped), mostNames)]
+	try.SkippedCount = len(all.skipped)
+	try.Unread = all.unread[:min(len(all.unread), mostNames)]
+	try.Ignored = all.ignored
+	try.IsEmpty = all.isReported && all.passed+len(all.failures)+len(all.unread) == 0
+	try.markBrief(all.times)
+	try.markCutShort(all.times)
+	return try
+}

@@ -12,14 +12,14 @@ timeline:
     effect: {exits: 1}
   - restart: A
   - await: {ops: 50}
-  - {checkpoint: true, if: services} # the next restart would mend a service that has not reconnected
+  - {checkpoint: true, skip_final_checks: true, if: services} # the next restart would mend a service that has not reconnected
   - kill: 1 all
     as: B
     name: second
     effect: {exits: 1}
   - restart: B
   - await: {ops: 50}
-  - {checkpoint: true, if: services}
+  - {checkpoint: true, skip_final_checks: true, if: services}
   - kill: all
     name: everywhere
     effect: {exits: 1}

@@ -22,7 +22,7 @@ timeline:
     process: others
     after: 2s
   - await: {ops: 50}
-  - {checkpoint: true, if: services} # the next restart would mend a service that has not reconnected
+  - {checkpoint: true, skip_final_checks: true, if: services} # the next restart would mend a service that has not reconnected
   - kill: all
     process: others
     effect: {exits: 1}

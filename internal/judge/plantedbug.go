@@ -65,9 +65,12 @@ func (b *plantedBug) canFail(name string, findings []check.Finding) bool {
 
 // expected reports whether f is a failure that the scenario expects.
 func expected(x *plan.ExpectFail, f check.Finding) bool {
-	named := slices.Contains(x.Checks, f.Check) || slices.Contains(x.Checks, plan.FindTimeline) && plan.OfTimeline(f)
 	says := strings.Contains(f.Summary, x.Saying) || strings.Contains(f.FormerSummary, x.Saying)
-	return f.Verdict == check.Fail && named && says
+	return f.Verdict == check.Fail && namesCheckOf(x, f) && says
+}
+
+func namesCheckOf(x *plan.ExpectFail, f check.Finding) bool {
+	return slices.Contains(x.Checks, f.Check) || (slices.Contains(x.Checks, plan.FindTimeline) && plan.OfTimeline(f))
 }
 
 // firstCatch returns the earliest failure of a named check; nil if none failed.

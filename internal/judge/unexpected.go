@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -25,11 +24,12 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 		if f.Verdict != check.Fail {
 			continue
 		}
-		if text := b.unexpectedIn(f, hasWrongState); text != "" {
-			news = append(news, f.Check+": "+text)
+		if b.isOtherBug(f, hasWrongState) {
+			news = append(news, f.Check+": "+f.Summary)
 			continue
 		}
-		if b.isIntended(f) {
+		saysOtherwise := namesCheckOf(b.plan.ExpectFail, f) && !b.demands(f)
+		if b.isIntended(f) && !saysOtherwise {
 			if f.Check != result.Caught.By && !slices.Contains(intended, f.Check) {
 				intended = append(intended, f.Check)
 			}
@@ -59,23 +59,14 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 	result.Caught = nil
 }
 
-// unexpectedIn returns the part of a failure that the expected bug does not account for, or "". Any bug can end in a crash or a timeout,
-// and wrong state breaks several built-in checks at once. But each of the user's own checks stands for itself.
-func (b *plantedBug) unexpectedIn(f check.Finding, hasWrongState bool) string {
-	if b.demands(f) {
-		saying := phrase.WithoutValues(b.plan.ExpectFail.Saying)
-		for _, gist := range f.Gists[min(1, len(f.Gists)):] { // the summary is about the first
-			if f.FormerGist == "" && !strings.Contains(phrase.WithoutValues(gist), saying) { // scenarios may rely on a single gist
-				return gist
-			}
-		}
-		return ""
+// isOtherBug reports whether the expected bug does not account for a failure. It accounts for each check that the scenario names.
+// Any bug can end in a crash or a timeout, and wrong state breaks several built-in checks at once.
+func (b *plantedBug) isOtherBug(f check.Finding, hasWrongState bool) bool {
+	if namesCheckOf(b.plan.ExpectFail, f) || !b.breaksSafety(f) {
+		return false
 	}
 	mayFollow := b.showsWrongState(f) || b.table.Row(f.Check).Source == check.Harness // a step can meet the wrong state too
-	if !b.breaksSafety(f) || (hasWrongState && mayFollow) {
-		return ""
-	}
-	return f.Summary
+	return !hasWrongState || !mayFollow
 }
 
 func (b *plantedBug) breaksSafety(f check.Finding) bool {

@@ -18,19 +18,20 @@ func TestExpectFail_HidesNoOtherBug(t *testing.T) {
 		findings []check.Finding // the first is expected
 		want     check.Verdict
 	}{
-		"another command":           {[]check.Finding{failed(plan.FindCommand, "old"), failed(plan.FindCommand, "new")}, check.Fail},
-		"another test":              {[]check.Finding{failed(plan.FindCommand, "old", "suite: old", "suite: new")}, check.Fail},
+		"another command":           {[]check.Finding{failed(plan.FindCommand, "old"), failed(plan.FindCommand, "new")}, check.Pass},
+		"another test":              {[]check.Finding{failed(plan.FindCommand, "old", "suite: old", "suite: new")}, check.Pass},
 		"a loss beside a crash":     {[]check.Finding{failed(plan.FindExit, "old"), failed("durability", "new")}, check.Fail},
 		"a loss beside a command":   {[]check.Finding{failed(plan.FindCommand, "old"), failed("lost-writes", "new")}, check.Fail},
 		"a timeout after a crash":   {[]check.Finding{failed(plan.FindExit, "old"), failed(plan.FindRecovery, "new")}, check.Pass},
-		"a step after a loss":       {[]check.Finding{failed("durability", "old"), {Check: plan.FindTimeline, Verdict: check.Fail, Class: check.Safety}}, check.Pass},
+		"a step after a loss":       {[]check.Finding{failed("durability", "old"), {Check: plan.FindTimeline, Verdict: check.Fail, Class: check.Safety, Summary: "new"}}, check.Pass},
 		"a wrong read after a loss": {[]check.Finding{failed("durability", "old"), failed("linearizability", "new")}, check.Pass},
 	} {
 		result := runfolder.Result{Findings: c.findings}
 		r := completed(t, &plan.Plan{ExpectFail: &plan.ExpectFail{Checks: []string{c.findings[0].Check}, Saying: "old"}})
 		r.conclude(&result)
 		r.bug.concludeOthers(&result)
-		if result.Verdict != c.want || (c.want == check.Pass && len(result.Warnings) != 1) {
+		quotes := strings.Count(fmt.Sprint(result.Summary, result.Warnings), "new")
+		if result.Verdict != c.want || quotes != 1 {
 			t.Errorf("%s: %s, %q, %v", name, result.Verdict, result.Summary, result.Warnings)
 		}
 	}

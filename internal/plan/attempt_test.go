@@ -13,6 +13,7 @@ func TestParse_AttemptsAndCalls(t *testing.T) {
 		"attempt: true, stop: n1":                                          "",
 		"attempt: true, power: n1":                                         "",
 		"attempt: true, pause: n1":                                         "attempt: pause cannot be an attempt",
+		"skip_final_checks: true, kill: n1":                                "kill runs no final checks",
 		"attempt: true, repeat: {times: 2, steps: [{kill: n1}]}":           "attempt: repeat cannot be an attempt",
 		"attempt: true, request: {during: first-start, then: kill-caller}": "attempt: no suite runs during the first start",
 		"request: {call: GET /, during: first-start, then: kill-caller}":   "call: no test causes",

@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"whitewater/internal/plan/stage"
 	"whitewater/internal/plan/step"
 )
 
@@ -10,6 +11,12 @@ import (
 func IsCheckpoint(st Step) bool {
 	_, is := st.Action.(*step.Checkpoint)
 	return is
+}
+
+func (st *Step) validateSkipFinalChecks(v stage.Value) {
+	if st.SkipFinalChecks && !IsCheckpoint(*st) {
+		v.Wrong("%s runs no final checks: remove this key, which is for checkpoint", st.Key())
+	}
 }
 
 // Rounds returns the steps between the checkpoints of a plan. Those of a repetition do not count.

@@ -27,6 +27,8 @@ type Step struct {
 	Process string `yaml:"process"`
 	// Attempt lets the fault meet one run of the suite, and no other load.
 	Attempt bool `yaml:"attempt"`
+	// SkipFinalChecks leaves the eventually_ and finally_ commands out of a checkpoint.
+	SkipFinalChecks bool `yaml:"skip_final_checks"`
 
 	Action stage.Action // nil if the step repeats others
 	Repeat *Repeat      `yaml:"repeat"`
@@ -150,6 +152,7 @@ func (t *timeline) validate(v stage.Value, steps []Step) {
 		validateAbilities(at.At("if"), st.If)
 		st.validateProcess(at.At("process"))
 		st.validateAttempt(at.At("attempt"))
+		st.validateSkipFinalChecks(at.At("skip_final_checks"))
 		st.validateEffect(at.At("effect"))
 		if st.As != "" {
 			st.validateAs(at.At("as"))

@@ -66,7 +66,7 @@ func (r *run) timeline(ctx context.Context) error {
 
 // askAfterChecks closes the round, and is askForMore if all is well.
 func (r *run) askAfterChecks(ctx context.Context) ([]plan.Step, error) {
-	if len(r.stage.Ledger.Faults()) > 0 && r.closeRound(ctx) != nil {
+	if len(r.stage.Ledger.Faults()) > 0 && r.closeRound(ctx, true) != nil {
 		return nil, nil
 	}
 	if r.commands != nil && r.commands.Wavers() { // written rounds go on, because they are lost if the suite is only flaky
@@ -109,7 +109,7 @@ func (r *run) checkpoint(ctx context.Context, st *plan.Step, next []plan.Step) e
 	if r.plan.Failover != 0 && r.hasSingleton() { // a general scenario must suit every system
 		return nil
 	}
-	err := r.closeRound(ctx)
+	err := r.closeRound(ctx, !st.SkipFinalChecks)
 	if errors.Is(err, errUnrepeatable) || errors.Is(err, errCheckWrote) {
 		return &stepError{st, err, fmt.Sprintf("%s: %v", st.Name, err)}
 	}
@@ -152,7 +152,7 @@ func (r *run) noteAbandoned(ctx context.Context, st *plan.Step) {
 }
 
 // closeRound does what the end of a run does, as far as that can be repeated. The checks of the built-in clients need no moment of their own.
-func (r *run) closeRound(ctx context.Context) error {
+func (r *run) closeRound(ctx context.Context, withFinalChecks bool) error {
 	if r.round.closed {
 		return nil
 	}
@@ -163,7 +163,7 @@ func (r *run) closeRound(ctx context.Context) error {
 	if r.commands != nil && r.stage.Load == nil {
 		r.phase("final", 0)
 		r.requests.Enter(request.Checking)
-		r.round.checked = !r.o.System.Tests.Destructive && !r.o.Learned.ChecksWrite
+		r.round.checked = withFinalChecks && !r.o.System.Tests.Destructive && !r.o.Learned.ChecksWrite
 		r.commands.RunChecks(ctx, r.round.checked)
 		if !r.commands.HaveAllPassed() {
 			return errLastRound

@@ -27,7 +27,7 @@ timeline:
   - request: {from: app, to: db, name: EVALSHA *, then: close}
 `
 
-func TestZoo_RedisScripts(t *testing.T) {
+func needRedis(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
@@ -36,6 +36,10 @@ func TestZoo_RedisScripts(t *testing.T) {
 			t.Skip("needs " + program)
 		}
 	}
+}
+
+func TestZoo_RedisScripts(t *testing.T) {
+	needRedis(t)
 	t.Parallel()
 	z := newZoo(t)
 	dir := imagetest.TempDir(t)

@@ -156,6 +156,11 @@ func (z zoo) compare(t *testing.T, c combination) {
 // compareFolder runs the files system.yaml and plan.yaml of a folder, and demands a verdict.
 func compareFolder(t *testing.T, harness, dir string, want verdicts) {
 	cmd := exec.CommandContext(t.Context(), harness, "test", "./system.yaml", "./plan.yaml", "--tries", "2", "--seed", "1")
+	compareCall(t, cmd, dir, want)
+}
+
+// compareCall runs the harness in a folder, demands a verdict, and returns the output.
+func compareCall(t *testing.T, cmd *exec.Cmd, dir string, want verdicts) string {
 	cmd.Dir = dir
 	said, err := cmd.CombinedOutput()
 	verdict := verdictOf(cmd)
@@ -166,6 +171,7 @@ func compareFolder(t *testing.T, harness, dir string, want verdicts) {
 	if !want.allow(verdict) || want.flawsIn(string(said)) != "" {
 		t.Fatalf("%s (%v), want %s: %s\n%s", verdict, err, want.right[0], want.why, said)
 	}
+	return string(said)
 }
 
 func details(c combination, got outcome) string {

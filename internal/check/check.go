@@ -62,6 +62,8 @@ type Finding struct {
 	More     []Finding `json:"more,omitempty"`     // the node's further exits or alarms, which may have other causes
 	// Gists has, for a test command, each distinct way in which it or one of its tests has failed, without the values.
 	Gists []string `json:"gists,omitempty"`
+	// Wordings tells apart the failures that share a gist. Older runs have none.
+	Wordings []Wording `json:"wordings,omitempty"`
 	// FormerGist and FormerSummary are what earlier releases have said instead, if that differs.
 	FormerSummary string `json:"former_summary,omitempty"`
 	FormerGist    string `json:"former_gist,omitempty"`
@@ -70,6 +72,14 @@ type Finding struct {
 	Excuse   string   `json:"excuse,omitempty"`  // the name of the excuse that has made a failure unknown or allowed
 	RestsOn  string   `json:"-"`                 // the name of an excuse, if the check finds no failure in the evidence that this leaves
 	Observed Observed `json:"observed,omitzero"` // of a pass
+}
+
+// Wording is one problem that a test command has reported, without what differs between runs.
+type Wording struct {
+	Gist    string `json:"gist"` // the one that it is a part of
+	Text    string `json:"text"`
+	AsCause string `json:"as_cause,omitempty"` // of a further line of output: its Text in a run that ends with this line
+	Pattern string `json:"pattern,omitempty"`  // Text with * for its random parts; "": none is known
 }
 
 // Failures returns Evidence without the line that only states the Property.

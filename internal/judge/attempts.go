@@ -52,9 +52,7 @@ func TextOf(a attempt.Judged) string {
 func FindingOf(a attempt.Judged) check.Finding {
 	command := runfolder.SuiteCommand(runfolder.ParallelDriver).String()
 	f := check.Finding{Check: plan.FindCommand, Kind: check.KindCommand, Place: check.Place{Code: command}, Said: saidIn(a), Summary: TextOf(a)}
-	for _, failure := range a.Failures {
-		f.Gists = withGists(f.Gists, failure.Gist())
-	}
+	addTests(&f, a.Failures, failuresInOtherRuns(a))
 	if former := a.Run.Try.Former; former != nil {
 		f.FormerGist = former.Gist()
 	}

@@ -101,7 +101,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 	switch outcome {
 	case runfolder.Failed:
 		f.Verdict = check.Fail
-		f.Gists = t.gistsOf(x)
+		t.addGists(&f, x)
 		if former := x.Seen.Former; former != nil {
 			f.FormerGist = former.Gist()
 			f.FormerSummary = fmt.Sprintf("%s (%s, %s)", former, x, x.How)

@@ -5,23 +5,24 @@ import (
 	"slices"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 )
 
-// gistsOf returns the [check.Finding.Gists] of a command that has failed. A suite has one for each test that counts.
-func (t *testCommands) gistsOf(x runfolder.Execution) (gists []string) {
+// addGists says in which ways a command has failed. A suite has a gist for each test that counts.
+func (t *testCommands) addGists(f *check.Finding, x runfolder.Execution) {
 	failures := t.suite.wrongFailuresIn(x)
 	if len(failures) == 0 || t.commands.isFinalFailure(x) {
 		failures = append(failures, x.Seen.Failures...)
 	}
-	for _, f := range failures {
-		gists = withGists(gists, f.Gist())
+	if len(failures) > 0 {
+		addTests(f, failures, failuresAround(x, t.commands.Executions))
+		return
 	}
-	if len(gists) == 0 {
-		return []string{x.String() + ": " + cmp.Or(phrase.WithoutValues(x.Said), x.How)}
-	}
-	return gists
+	gist := x.String() + ": " + cmp.Or(phrase.WithoutValues(x.Said), x.How)
+	f.Gists = []string{gist}
+	f.Wordings = wordingsOfScript(x, gist)
 }
 
 // wrongFailuresIn returns all tests of one pass that have seen a wrong result.
@@ -37,7 +38,7 @@ func (u *userSuite) wrongFailuresIn(x runfolder.Execution) (all []suite.Failure)
 	return all
 }
 
-func withGists(gists []string, more ...string) []string {
+func withGists[T string | check.Wording](gists []T, more ...T) []T {
 	for _, gist := range more {
 		if !slices.Contains(gists, gist) {
 			gists = append(gists, gist)

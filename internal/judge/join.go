@@ -74,6 +74,7 @@ func announcedExit(findings []check.Finding, alarm check.Finding, said quotes) i
 func merge(first *check.Finding, f check.Finding, news bool) {
 	first.Count += f.Count
 	first.Gists = withGists(first.Gists, f.Gists...)
+	first.Wordings = withGists(first.Wordings, f.Wordings...)
 	first.Nodes = check.WithNode(first.Nodes, f.Node)
 	switch f.Check {
 	case plan.FindExit:

@@ -35,7 +35,7 @@ func (b *plantedBug) concludeOthers(result *runfolder.Result) {
 			}
 			continue
 		}
-		others := f.Gists[min(1, len(f.Gists)):]
+		others := furtherFailuresIn(f)
 		if i != first {
 			others = append([]string{f.Summary}, others...)
 		}

@@ -50,8 +50,8 @@ func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result, undone func(*p
 		return
 	}
 	var warnings []runfolder.Warning
-	if s.Accepted.CoversWholeSuite(seen) {
-		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: known.WholeSuiteNote})
+	for _, text := range s.Accepted.Cautions(seen) {
+		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: text})
 	}
 	for _, e := range matched {
 		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: e.String()})

@@ -107,6 +107,8 @@ type Execution struct {
 	Said string   `json:"said,omitempty"` // the cause that it has printed, or else its last words
 	Last []string `json:"last,omitempty"` // the last lines of its output
 	Logs string   `json:"logs,omitempty"` // stands in front of stdout.log and stderr.log, in CommandsDir
+
+	Printed []string `json:"printed,omitempty"` // of a check that has failed: one line of each kind in its output
 }
 
 // Quiet is a time without faults that a test command has asked for.

@@ -32,7 +32,8 @@ func (s Symptom) After(sys *system.System, faults []check.Fault) Symptom {
 	names := known.FaultNames(sys, faults, s.Shown)
 	s.Sightings = nil
 	for _, gist := range s.gists {
-		s.Sightings = append(s.Sightings, known.Sighting{Failed: gist, Former: s.formerGist, Faults: names})
+		parts := slices.DeleteFunc(slices.Clone(s.wordings), func(w check.Wording) bool { return w.Gist != gist })
+		s.Sightings = append(s.Sightings, known.Sighting{Failed: gist, Former: s.formerGist, Faults: names, Parts: parts})
 	}
 	return s
 }

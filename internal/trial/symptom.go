@@ -31,6 +31,7 @@ type Symptom struct {
 
 	Sightings  []known.Sighting // set by After
 	gists      []string
+	wordings   []check.Wording
 	formerGist string
 }
 
@@ -109,6 +110,7 @@ func SymptomOf(f check.Finding) Symptom {
 		}
 	}
 	s.gists = gistsOf(f, s.Identity)
+	s.wordings = f.Wordings
 	s.formerGist = f.FormerGist
 	return s
 }

@@ -4,6 +4,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 
 	"whitewater/internal/system/image/imagetest"
@@ -66,4 +68,18 @@ func TestZoo_ExpectedBugFailsTwoCommands(t *testing.T) {
 	stored, err := filepath.Glob(filepath.Join(s.dir, "runs/2*/plan*"))
 	must(t, err)
 	s.want(want, "check", stored[len(stored)-1])
+}
+
+func TestZoo_KnownEntryAcceptsOneProblem(t *testing.T) {
+	const lost = `for n in $(seq 30); do echo "$(date) note-$WHITEWATER_SEED$n of $PWD/saved is lost"; done; exit 1`
+	s := newScripted(t)
+	args := []string{"test", "./system.yaml", "./plan.yaml", "--known-findings", "known.yaml"}
+	s.write("plan.yaml", oneRestart)
+	s.write("known.yaml", "")
+	s.script("finally_all", lost)
+	said := s.want(fail("nothing is known"), args...)
+	s.write("known.yaml", strings.Join(regexp.MustCompile(`(- fault|  failed|  reason): .*\n`).FindAllString(said, -1), ""))
+	s.script("finally_all", "echo a payment is doubled; "+lost)
+	want := fail("only one of two problems is known").saying(`failed: "finally_all also said: a payment is doubled"`)
+	s.want(want.notSaying(`failed: "finally_all said`), args...)
 }

@@ -25,6 +25,9 @@ type Failure struct {
 	// Course has a word for each of the first failed assertions of a Go test: see [wordFor]. Without a report, it has a line for each test.
 	Course string `json:"course,omitempty"`
 
+	// Source is the statement that has failed, if the report shows it.
+	Source string `json:"source,omitempty"`
+
 	// These are set only without a report.
 	Heading string `json:"heading,omitempty"` // the line that seems to name the test
 	Lines   string `json:"lines,omitempty"`   // a word for each line of the output that no pass has printed: see [fingerprint]

@@ -15,12 +15,17 @@ const WholeSuite = "suite without a report: "
 func (f Failure) Gist() string {
 	said := Failure{Assertion: bytesLiteral.ReplaceAllString(f.Assertion, "''")}
 	plain := Failure{Test: f.Test, Heading: Failure{Assertion: f.Heading}.template(), Assertion: said.template()}
+	return plain.asGist(f.direction())
+}
+
+// asGist describes a failure whose values are already left out.
+func (f Failure) asGist(direction int) string {
 	start := "suite: "
 	if f.Test == "" {
 		start = WholeSuite
 	}
-	text := start + strings.Join(strings.Fields(strings.ReplaceAll(plain.String(), "{}", "#")), " ")
-	switch f.direction() {
+	text := start + strings.Join(strings.Fields(strings.ReplaceAll(f.String(), "{}", "#")), " ")
+	switch direction {
 	case 1:
 		return text + " (the first number is larger)"
 	case -1:

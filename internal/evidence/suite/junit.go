@@ -145,6 +145,7 @@ func (all *results) addSuites(suites []junit.Suite, flaky map[testID]error) {
 			switch {
 			case hasFailed:
 				f := Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Status: comparedStatus(cause), Took: t.Duration}
+				f.Source = sourceIn(cause.Body)
 				all.failures = append(all.failures, f)
 			case t.Status == junit.StatusSkipped:
 				all.skipped = append(all.skipped, name)

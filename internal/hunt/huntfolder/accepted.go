@@ -56,9 +56,7 @@ func (s *Summary) compareWithAccepted(m Manifest, runs []Run) {
 	for _, e := range matched {
 		s.Notes = append(s.Notes, "accepted: "+e.String())
 	}
-	if m.Accepted.CoversWholeSuite(seen) {
-		s.Notes = append(s.Notes, known.WholeSuiteNote)
-	}
+	s.Notes = append(s.Notes, m.Accepted.Cautions(seen)...)
 	isOneShard := m.Shard != 0 && m.Shards > 1
 	hasGaps := s.Checklist != nil && s.Checklist.Count(checklist.Untried, checklist.LeftOut) > 0
 	if isOneShard || hasGaps || len(s.Missing) > 0 || s.Passed+s.Failed == 0 {

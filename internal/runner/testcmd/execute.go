@@ -66,6 +66,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	} else if x.Outcome, x.How = c.await(ctx, p, gone); x.Outcome != runfolder.Succeeded {
 		x.Logs = logs
 		x.Said, x.Last = lastWords(stdout.lines(), stderr.lines())
+		x.Printed = printedBy(x, stdout, stderr)
 		if code := p.End().Code; (code == 126 || code == 127) && slices.ContainsFunc(x.Last, cannotStart.MatchString) {
 			x.Outcome = runfolder.NotStarted
 		}

@@ -63,7 +63,7 @@ func (l List) validate(v yamlfile.Value) {
 	}
 }
 
-// Proposal returns an entry for each sighting under a heading, or "". All of it can be appended to a file.
+// Proposal returns the entries for some sightings under a heading, or "". All of it can be appended to a file.
 func Proposal(all []Sighting) string {
 	const mostEntries, mostOthers = 40, 5
 	var entries []string
@@ -75,9 +75,11 @@ func Proposal(all []Sighting) string {
 		if others := s.Faults[1:min(len(s.Faults), 1+mostOthers)]; len(others) > 0 {
 			remark = fmt.Sprintf(" # the last one; before it came %q", others)
 		}
-		entry := fmt.Sprintf("- fault: %q%s\n  failed: %q\n  reason: not yet fixed\n", s.Faults[0], remark, s.inAnyFolder())
-		if !slices.Contains(entries, entry) {
-			entries = append(entries, entry)
+		for _, failed := range s.proposed() {
+			entry := fmt.Sprintf("- fault: %q%s\n  failed: %q\n  reason: not yet fixed\n", s.Faults[0], remark, failed)
+			if !slices.Contains(entries, entry) {
+				entries = append(entries, entry)
+			}
 		}
 	}
 	if len(entries) == 0 {

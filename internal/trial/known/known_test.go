@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/check"
 	"whitewater/internal/trial/known"
 )
 
@@ -76,5 +77,33 @@ func TestList_MatchesTheWordsOfEarlierReleases(t *testing.T) {
 	}
 	if (known.List{{Fault: "*", Failed: seen[0].Failed}}).CoversWholeSuite(seen) {
 		t.Error("a new entry gets the note")
+	}
+}
+
+func TestList_AcceptsEachPartByItself(t *testing.T) {
+	printed := func(cause string, further ...string) []known.Sighting {
+		s := known.Sighting{Failed: "all: " + cause, Faults: []string{"kill: db"}, Parts: []check.Wording{{Text: "all said: " + cause}}}
+		for _, line := range further {
+			s.Parts = append(s.Parts, check.Wording{Text: "all also said: " + line, AsCause: "all said: " + line})
+		}
+		return []known.Sighting{s}
+	}
+	first, both := printed("lost", "checking"), printed("lost", "checking", "doubled")
+	list, err := read(t, known.Proposal(first))
+	if err != nil || !list.Covers(first) || len(list.Cautions(first)) > 0 {
+		t.Fatalf("got %v, %v", list, err)
+	}
+	if list.Covers(both) || list.Headline("lost", both) != "all also said: doubled" {
+		t.Error("a second problem is hidden")
+	}
+	if list.Covers(printed("checking")) {
+		t.Error("a check that ends early is accepted")
+	}
+	if got := list.Unlisted(printed("doubled", "lost")); len(got) != 1 || len(got[0].Parts) != 1 {
+		t.Errorf("with a known line in front of a new one, the news are %v", got)
+	}
+	old := known.List{{Fault: "kill: db", Failed: "all: lost"}}
+	if !old.Covers(both) || !strings.Contains(strings.Join(old.Cautions(both), ""), "doubled") || len(old.Cautions(printed("lost"))) > 0 {
+		t.Errorf("an entry of an earlier release does not match, or has the wrong notes: %q", old.Cautions(both))
 	}
 }

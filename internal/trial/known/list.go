@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 )
 
@@ -28,7 +30,16 @@ func (e Entry) HasFault(faults []string) bool {
 	return slices.ContainsFunc(faults, func(fault string) bool { return fits(e.Fault, fault) })
 }
 
+// matches reports whether the entry accepts a sighting, or a part of it.
 func (e Entry) matches(s Sighting) bool {
+	return e.matchesWhole(s) || (e.HasFault(s.Faults) && slices.ContainsFunc(s.Parts, e.hasWordsOf))
+}
+
+func (e Entry) hasWordsOf(part check.Wording) bool {
+	return fits(e.Failed, part.Text) || (part.AsCause != "" && fits(e.Failed, part.AsCause))
+}
+
+func (e Entry) matchesWhole(s Sighting) bool {
 	hasWords := fits(e.Failed, s.Failed) || fits(e.Failed, s.inAnyFolder())
 	hasFormerWords := s.Former != "" && fits(e.Failed, s.Former)
 	return (hasWords || hasFormerWords) && e.HasFault(s.Faults)
@@ -52,10 +63,26 @@ func fits(pattern, text string) bool {
 // List is the entries of a file. The zero value accepts nothing.
 type List []Entry
 
-// Unlisted returns the sightings that no entry matches.
-func (l List) Unlisted(all []Sighting) []Sighting {
-	return slices.DeleteFunc(slices.Clone(all), func(s Sighting) bool {
-		return slices.ContainsFunc(l, func(e Entry) bool { return e.matches(s) })
+// Unlisted returns the sightings that the entries do not accept, each with only its new parts.
+func (l List) Unlisted(all []Sighting) (news []Sighting) {
+	for _, s := range all {
+		hasParts := len(s.Parts) > 0
+		s.Parts = l.unlistedParts(s)
+		hasAllParts := hasParts && len(s.Parts) == 0
+		if !hasAllParts && !l.matchesWhole(s) {
+			news = append(news, s)
+		}
+	}
+	return news
+}
+
+func (l List) matchesWhole(s Sighting) bool {
+	return slices.ContainsFunc(l, func(e Entry) bool { return e.matchesWhole(s) })
+}
+
+func (l List) unlistedParts(s Sighting) []check.Wording {
+	return slices.DeleteFunc(slices.Clone(s.Parts), func(part check.Wording) bool {
+		return slices.ContainsFunc(l, func(e Entry) bool { return e.HasFault(s.Faults) && e.hasWordsOf(part) })
 	})
 }
 
@@ -68,9 +95,31 @@ const WholeSuiteNote = "a known finding can hide another failed test, because th
 // CoversWholeSuite reports whether an entry matches the failure of a suite that has not said which of its tests failed.
 func (l List) CoversWholeSuite(all []Sighting) bool {
 	return slices.ContainsFunc(all, func(s Sighting) bool {
-		onlyFormerly := !l.Covers([]Sighting{{Failed: s.Failed, Faults: s.Faults}})
+		onlyFormerly := !l.Covers([]Sighting{{Failed: s.Failed, Faults: s.Faults, Parts: s.Parts}})
 		return (onlyFormerly || strings.HasPrefix(s.Failed, suite.WholeSuite)) && l.Covers([]Sighting{s})
 	})
+}
+
+// Cautions tells the user where the entries that match some sightings can hide another failure.
+func (l List) Cautions(all []Sighting) (notes []string) {
+	const longestQuote = 300
+	if l.CoversWholeSuite(all) {
+		notes = append(notes, WholeSuiteNote)
+	}
+	noted := map[string]bool{}
+	for _, s := range all {
+		isBroad := len(s.Parts) > 1 || strings.Contains(s.Failed, "''")
+		s.Parts = l.unlistedParts(s)
+		if !isBroad || len(s.Parts) == 0 || noted[s.Failed] {
+			continue
+		}
+		if l.matchesWhole(s) {
+			noted[s.Failed] = true
+			quote := phrase.Cut(strings.Join(s.proposed(), "; "), longestQuote)
+			notes = append(notes, "an entry can hide another failure; remove it to get exact ones. It has accepted: "+quote)
+		}
+	}
+	return notes
 }
 
 // Split returns the entries that match one of some sightings, and the others.
@@ -89,8 +138,12 @@ func (l List) Split(all []Sighting) (matched, stale List) {
 // so it returns the first new one instead.
 func (l List) Headline(summary string, all []Sighting) string {
 	news := l.Unlisted(all)
-	if len(news) == 0 || len(news) == len(all) {
+	matched, _ := l.Split(all)
+	if len(news) == 0 || len(matched) == 0 {
 		return summary
+	}
+	if parts := news[0].Parts; len(parts) > 0 {
+		return parts[0].Text
 	}
 	return news[0].Failed
 }

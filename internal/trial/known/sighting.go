@@ -19,6 +19,20 @@ type Sighting struct {
 	Failed string   `json:"failed"`
 	Former string   `json:"former,omitempty"` // what earlier releases had in place of Failed, if that differs
 	Faults []string `json:"faults"`           // see FaultNames
+
+	// Parts has the problems that Failed does not tell apart. An entry accepts one of them, but an entry for Failed accepts all.
+	Parts []check.Wording `json:"parts,omitempty"`
+}
+
+// proposed returns what the entries for a sighting should say has failed.
+func (s Sighting) proposed() (texts []string) {
+	if len(s.Parts) == 0 {
+		return []string{s.inAnyFolder()}
+	}
+	for _, part := range s.Parts {
+		texts = append(texts, cmp.Or(part.Pattern, part.Text))
+	}
+	return texts
 }
 
 var pathOfLogs = regexp.MustCompile(`; its (?:logs are|output is) in [^;]*`)

@@ -1,6 +1,7 @@
 package hunt_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -112,4 +113,29 @@ func TestKnown_DoesNotStandInForOtherChecks(t *testing.T) {
 	slow := known.Entry{Fault: "*", Failed: "books: slow", Reason: "later"}
 	both := world{bugs: []bug{old, doubtAt("slow", charge)}}
 	wantList(t, both.accepting(t, listFolder(t, 1, 1), chargedTwice(), slow), check.Pass, checklist.Known, chargeLost)
+}
+
+func TestKnown_AChangedPatternReopensItsFaults(t *testing.T) {
+	folder := listFolder(t, 1, 1)
+	w := world{bugs: []bug{bugAt("twice", charge)}, faults: []string{"lose-reply"}}
+	w.hunt(t, folder)
+	if err := folder.SetKnown([]string{"twice"}); err != nil {
+		t.Fatal(err)
+	}
+	w.change = func(o *hunt.Options) { o.Known = huntfolder.Patterns{regexp.MustCompile("twice")} }
+	w.hunt(t, folder)
+	wantList(t, folder, check.Pass, checklist.Known, chargeLost)
+}
+
+func TestKnown_AcceptingAPartLeavesOneFinding(t *testing.T) {
+	unsent := bugAt("unsent", charge)
+	unsent.Check = "mails"
+	w := world{bugs: []bug{bugAt("cart 7 twice", charge), unsent}, faults: []string{"lose-reply"}}
+	folder := listFolder(t, 1, 1)
+	for _, entries := range [][]known.Entry{nil, {chargedTwice()}, nil} {
+		h := wantList(t, w.accepting(t, folder, entries...), check.Fail, checklist.Failed, chargeLost)
+		if len(h.Failures) != 1 || strings.Contains(h.Failures[0].Summary, "unsent") != (len(entries) > 0) {
+			t.Errorf("with %v, the failures are %+v", entries, h.Failures)
+		}
+	}
 }

@@ -10,17 +10,8 @@ import (
 // SetAccepted replaces Manifest.Accepted and Proposes. If the entries change, the faults whose outcome may depend on it are tried again.
 // The caller must have the lock.
 func (f *Folder) SetAccepted(accepted known.List, proposes bool) error {
-	list, err := f.Checklist()
-	if err != nil {
-		return err
-	}
-	if list != nil && !slices.Equal(accepted, f.Manifest.Accepted) {
-		for i, e := range list.Entries {
-			if e.InDoubt || slices.Contains([]checklist.Standing{checklist.Failed, checklist.Known, checklist.LeftOut}, e.Standing) {
-				list.Entries[i] = checklist.Entry{Item: e.Item}
-			}
-		}
-		if err := f.SaveChecklist(*list); err != nil {
+	if !slices.Equal(accepted, f.Manifest.Accepted) {
+		if err := f.reopen(); err != nil {
 			return err
 		}
 	}
@@ -28,6 +19,41 @@ func (f *Folder) SetAccepted(accepted known.List, proposes bool) error {
 		m.Accepted = accepted
 		m.Proposes = proposes
 	})
+}
+
+// reopen forgets the outcomes in the checklist that may depend on which failures the user knows.
+func (f *Folder) reopen() error {
+	list, err := f.Checklist()
+	if err != nil || list == nil {
+		return err
+	}
+	for i, e := range list.Entries {
+		if e.InDoubt || slices.Contains([]checklist.Standing{checklist.Failed, checklist.Known, checklist.LeftOut}, e.Standing) {
+			list.Entries[i] = checklist.Entry{Item: e.Item}
+		}
+	}
+	return f.SaveChecklist(*list)
+}
+
+// presentCauses maps the cause of each finding of a checklist to the one under which its fault counts now. They can differ once the fault
+// was reopened. It leaves out a fault that counts under none of the open failures.
+func presentCauses(list *Checklist, all, open []Failure) map[string]string {
+	if list == nil {
+		return nil
+	}
+	present := map[string]string{}
+	for _, e := range list.Entries {
+		if !slices.ContainsFunc(open, func(f Failure) bool { return f.Cause == e.Cause }) {
+			continue
+		}
+		present[e.Cause] = e.Cause
+		for _, f := range all {
+			if f.Item == e.Name() && present[f.Cause] == "" {
+				present[f.Cause] = e.Cause
+			}
+		}
+	}
+	return present
 }
 
 // compareWithAccepted finds the entries that the user's list lacks, and notes what has become of those that it has.

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"syscall"
 )
@@ -73,8 +74,13 @@ func Create(dir string, m Manifest) (*Folder, error) {
 	return f, nil
 }
 
-// SetKnown replaces Manifest.Known. The caller must have the lock.
+// SetKnown replaces Manifest.Known, as [Folder.SetAccepted] does with its entries. The caller must have the lock.
 func (f *Folder) SetKnown(known []string) error {
+	if !slices.Equal(known, f.Manifest.Known) {
+		if err := f.reopen(); err != nil {
+			return err
+		}
+	}
 	return f.Update(func(m *Manifest) { m.Known = known })
 }
 

@@ -40,11 +40,22 @@ func (f *Folder) results() ([]Run, []Failure, error) {
 		}
 		patterns = append(patterns, pattern)
 	}
-	for i := range runs {
-		patterns.mark(&runs[i], f.Manifest.Accepted)
+	list, err := f.Checklist()
+	if err != nil {
+		return nil, nil, err
 	}
 	isKnown := func(one Failure) bool { return patterns.Lists(one) || f.Manifest.Accepted.Covers(one.Sightings) }
-	return runs, slices.DeleteFunc(failures, isKnown), nil
+	open := slices.DeleteFunc(slices.Clone(failures), isKnown)
+	present := presentCauses(list, failures, open)
+	for i := range runs {
+		cause := present[runs[i].Cause]
+		patterns.mark(&runs[i], f.Manifest.Accepted)
+		if cause != "" && !runs[i].Known {
+			runs[i].CountUnder(Failure{Cause: cause})
+		}
+	}
+	isReplaced := func(one Failure) bool { return present[one.Cause] != "" && present[one.Cause] != one.Cause }
+	return runs, slices.DeleteFunc(open, isReplaced), nil
 }
 
 // mark decides which findings of a run are known. While one of them is not, the run counts under that one.

@@ -32,7 +32,7 @@ func (s Sighting) proposed() (texts []string) {
 	for _, part := range s.Parts {
 		texts = append(texts, cmp.Or(part.Pattern, part.Text))
 	}
-	return texts
+	return slices.Compact(texts)
 }
 
 var pathOfLogs = regexp.MustCompile(`; its (?:logs are|output is) in [^;]*`)

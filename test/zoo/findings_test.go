@@ -13,7 +13,8 @@ type finding struct{ Check, Verdict, Excuse string }
 // findingsByTry returns the findings of each try of the harness in a folder, the first try first.
 func findingsByTry(t *testing.T, dir string) [][]finding {
 	var tries [][]finding
-	for _, text := range readAll(t, dir, "runs/*/plan*/result.json") {
+	results := append(readAll(t, dir, "runs/*/plan*/result.json"), readAll(t, dir, "runs/*/stop-restart*/result.json")...)
+	for _, text := range results {
 		var result struct{ Findings []finding }
 		must(t, json.Unmarshal([]byte(text), &result))
 		tries = append(tries, result.Findings)

@@ -12,12 +12,9 @@ import (
 
 // reportLists have suites that exit with 0, so that only their reports show what has happened. A name is the arguments of till.
 func reportLists() map[string]verdicts {
-	const twice = "want 1 charge, got 2"
 	return map[string]verdicts{
-		"suite renewal-beside-broken | cat": fail("the report has a double charge").saying("test_a failed").saying(twice),
-		"suite order-beside-broken | cat":   pass("one test always fails").saying("✓ reply lost").saying("test_b"),
-		"suite retried-renewal":             fail("only the runner's retry passes").saying(twice),
-		"suite retried-order":               pass("the runner retries after an error").saying("✓ reply lost").notSaying("! "),
+		"suite retried-renewal | cat": fail("a test sees a double charge, and its retry passes").saying("want 1 charge, got 2"),
+		"suite retried-order | cat":   pass("a test is retried after an error, and another always fails").saying("test_b").notSaying("! "),
 	}
 }
 
@@ -44,7 +41,7 @@ func TestReports(t *testing.T) {
 		compareList(t, cmd, unknown("each test skips itself").saying("no test ran"))
 	})
 	t.Run("the log of an unfit suite stays", func(t *testing.T) {
-		said, _ := command(t, "suite order-beside-broken", checklist).CombinedOutput() // it must end with an error
+		said, _ := command(t, "suite retried-order", checklist).CombinedOutput() // it must end with an error
 		found := regexp.MustCompile(`its output is in\s+(\S+)`).FindSubmatch(said)
 		if found == nil {
 			t.Fatalf("%s", said)

@@ -199,6 +199,8 @@ func (r Record) byDelay(v *Verdict) (explained Verdict, isOver bool) {
 		}
 		rest := v.without(controls[0].Try.Shows)
 		switch {
+		case len(rest.Failures) == 0 && slices.ContainsFunc(v.Failures, suite.Failure.LacksCause):
+			return v.is(Odd, "it also fails if a service is merely slow: turn reruns off to tell these apart"), true
 		case len(rest.Failures) == 0 && role == Stalled:
 			return v.lateOrLost(), true
 		case len(rest.Failures) == 0:

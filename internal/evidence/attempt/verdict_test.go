@@ -120,3 +120,11 @@ func TestDecide_AfterADelay(t *testing.T) {
 		"no end, and no job":  {withJobs(killed.with(missing)), Lost, ""},
 	})
 }
+
+func TestDecide_LetsNoDelayExplainAFailureWithoutACause(t *testing.T) {
+	rerun := new(suite.Reader).ExitedWell(suite.Try{Legible: true}, "RERUN a.py::test_pay", nil)
+	r := Record{HasJobs: true, Runs: []Run{{Role: Faulty, Hit: true, AfterPass: true, Try: rerun}, {Role: Stalled, Hit: true, Try: rerun}}}
+	if got := r.Decide(suite.Study{}); got.Outcome != Odd {
+		t.Errorf("%+v", got)
+	}
+}

@@ -14,10 +14,15 @@ var (
 	rerunName  = regexp.MustCompile(`^RERUN (\S+\.py(::[^\s\[]+(?:\[.*?\])?))(?: - |$)`)
 )
 
+const unknownCause = "it passed only in a rerun, and pytest does not say why"
+
+// LacksCause reports whether the runner has not said why a test failed. Such a failure looks like any other of that test.
+func (f Failure) LacksCause() bool { return f.Assertion == unknownCause }
+
 // addReruns adds the tests that have passed only when pytest ran them again.
 func (all *results) addReruns(lines []string) {
 	add := func(test string) {
-		all.failures = append(all.failures, Failure{Test: phrase.Cut(test, longestMessage), Assertion: "it passed only in a rerun, and pytest does not say why"})
+		all.failures = append(all.failures, Failure{Test: phrase.Cut(test, longestMessage), Assertion: unknownCause})
 		all.passed = max(0, all.passed-1)
 	}
 	for _, line := range lines {

@@ -22,6 +22,7 @@ func suites() map[string][]test {
 	buy := func(route string) test { return steps(shop.post(route), chargedOnce) }
 	job := func(route string) test { return steps(shop.post(route), shop.awaitJob, chargedOnce) }
 	unchecked := shop.post("/tickets")
+	alwaysFails := lookElsewhere(chargedOnce)
 	return map[string][]test{
 		"one-route-retries":     {buy("/orders"), buy("/gifts"), buy("/renewals"), buy("/fees")},
 		"one-test-counts":       {unchecked, unchecked, buy("/tickets"), unchecked},
@@ -33,10 +34,8 @@ func suites() map[string][]test {
 		"dropped-job":           {job("/careless-jobs")},
 		"doubled-job":           {job("/eager-jobs")},
 		"time-limit":            {withTimeLimit(buy("/orders"))},
-		"renewal-beside-broken": {buy("/renewals"), lookElsewhere(chargedOnce)},
-		"order-beside-broken":   {buy("/orders"), lookElsewhere(chargedOnce)},
-		"retried-renewal":       {withRetry(buy("/renewals"))},
-		"retried-order":         {withRetry(buy("/orders"))},
+		"retried-renewal":       {withRetry(buy("/renewals")), alwaysFails},
+		"retried-order":         {withRetry(buy("/orders")), alwaysFails},
 		"skipped":               {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
 		"flaky":                 {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
 	}

@@ -73,12 +73,22 @@ func (r *Reader) failureOfPackage(p goPackage) Failure {
 	if at := slices.IndexFunc(p.lines, goAbort.MatchString); at >= 0 {
 		f.Assertion = withOperands(p.lines[at], nil)
 	} else {
-		f.Assertion, _ = telling(slices.DeleteFunc(r.unusual(p.lines), isGoFraming))
+		f.Assertion, _ = telling(slices.DeleteFunc(r.unusual(p.afterLastResult()), isGoFraming))
 	}
 	if limit := goTimeout.FindStringSubmatch(f.Assertion); limit != nil {
 		f.Took, _ = time.ParseDuration(limit[1]) // 0 means unknown
 	}
 	return f
+}
+
+// afterLastResult leaves out the lines of the tests that have ended.
+func (p goPackage) afterLastResult() []string {
+	for i, line := range slices.Backward(p.lines) {
+		if goResult.MatchString(line) {
+			return p.lines[i+1:]
+		}
+	}
+	return p.lines
 }
 
 func isGoFraming(line string) bool {

@@ -41,7 +41,7 @@ func TestReader_TellsParallelGoTestsApart(t *testing.T) {
 }
 
 func TestReader_TakesAllOutputAfterAPanic(t *testing.T) {
-	if got := new(Reader).Failed(Try{}, parallelTests+"panic: test timed out after 1s\n", nil); !got.LacksReport() {
+	if got := new(Reader).Failed(Try{}, parallelTests+"panic: test timed out after 1s\n", nil); !got.LacksReport() || !strings.Contains(failuresOf(got), "timed out") {
 		t.Errorf("%+v", got)
 	}
 }

@@ -124,6 +124,9 @@ func (r *Reader) failedAsWhole(try Try, got reading) Try {
 		try.Former = &former
 		whole.Heading = name
 	}
+	if slices.ContainsFunc(got.lines, goTimeout.MatchString) && !goTimeout.MatchString(whole.Assertion) {
+		whole.Detail = cmp.Or(whole.Detail, "(a package has timed out)")
+	}
 	whole.Course = r.coursesUntilAbort(got.lines)
 	return results{failures: []Failure{whole}, skipped: got.skipped, unread: got.unread}.addTo(try)
 }

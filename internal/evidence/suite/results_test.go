@@ -117,6 +117,7 @@ func TestReader_CountsParentsAndPackagesOfGo(t *testing.T) {
 		fails + "panic: nil map [recovered]\n": "TestPay failed: twice",
 		fails + begins + "panic: test timed out after 1s\n":      "TestPay failed: twice | package shop failed: panic: test timed out after 1s",
 		fails + begins + "panic: nil map\n":                      "TestPay failed: twice | package shop failed: panic: nil map",
+		fails + begins + "no database\n":                         "TestPay failed: twice | package shop failed: no database",
 		begins + "--- PASS: TestShip (0.00s)\nPASS\nrows leak\n": "package shop failed: rows leak",
 		begins + subtest + "--- FAIL: TestShip (0.00s)\n":        "TestShip/a failed: stale",
 

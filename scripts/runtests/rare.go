@@ -33,6 +33,10 @@ func rareTests() rareList {
 			name: "the comparison with Docker", pattern: "^TestServicesSeeWhatTheySeeUnderDocker$",
 			folders: []string{"test/differential", "internal/system/compose", "internal/system/image", "internal/cluster/host/container"},
 		},
+		{
+			name: "the zoo's hidden writes", pattern: "^TestEffects$",
+			folders: []string{"test/zoo/effects_test.go", "test/zoo/desk", "internal/network/request", "internal/hunt/checklist"},
+		},
 		{name: "the probes of Linux", pattern: "^TestProbes$", folders: []string{"test/conformance", "internal/instrument"}},
 		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders", "examples/shop"}},
 		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},

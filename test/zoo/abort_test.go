@@ -12,14 +12,7 @@ import (
 	"whitewater/internal/system/image/imagetest"
 )
 
-// bankSystem needs the folder of PostgreSQL's programs, the program in bank, and the part that is its worker.
-const bankSystem = `name: bank
-path: [%q]
-recovery: 3s
-tests: {folder: tests, parallel: 1, timeout: 10s}
-command: [%q]
-roles:
-  db:
+const postgresRole = `
     ordinary_user: true
     init:
       - run: [initdb, -D, "${data}/pg", --username=postgres, --no-locale, --wal-segsize=1, --no-sync]
@@ -28,7 +21,16 @@ roles:
               --dynamic_shared_memory_type=sysv]
     ports: {sql: 5432}
     ready: {run: [pg_isready, -h, "${host}", -U, postgres], within: 1m}
-    stop_signal: SIGINT
+    stop_signal: SIGINT`
+
+// bankSystem needs the folder of PostgreSQL's programs, the program in bank, and the part that is its worker.
+const bankSystem = `name: bank
+path: [%q]
+recovery: 3s
+tests: {folder: tests, parallel: 1, timeout: 10s}
+command: [%q]
+roles:
+  db:` + postgresRole + `
   migrate: {args: [migrate], once: true, depends_on: {db: healthy}}
   app: {args: [%s], data: false, depends_on: {migrate: completed}}
 `
@@ -47,8 +49,7 @@ func TestAbort(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	installed, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
-	initdb, err := exec.LookPath(append(installed, "initdb")[0])
+	initdb, err := exec.LookPath(initdbPath())
 	if err != nil {
 		t.Skipf("%v: apt-get install postgresql", err)
 	}
@@ -68,6 +69,11 @@ func TestAbort(t *testing.T) {
 			compareBank(t, harness, dir, want)
 		})
 	}
+}
+
+func initdbPath() string {
+	installed, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
+	return append(installed, "initdb")[0]
 }
 
 // writeBank returns a new folder with the files.

@@ -14,6 +14,7 @@
 // The fault abort needs transactions, so abort_test.go runs the program in bank on a real PostgreSQL.
 // nodejs_test.go skips time in a real Node.js, and redis_test.go sends scripts to a real Redis.
 // scripts_test.go has checks in shell, with expected and known failures.
+// effects_test.go runs checklists on the program in desk, whose writes do not look like writes.
 // servers_test.go and recovery_test.go have services with scenarios of their own.
 // checklist_test.go runs checklists on the shop, and ticks_test.go on the program in till, whose bugs only an aimed fault shows.
 // reports_test.go gives till suites whose exit code hides what their report says.

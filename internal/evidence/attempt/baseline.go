@@ -47,6 +47,11 @@ func (b *Baseline) LearnPolls(t *Traffic) {
 	maps.DeleteFunc(b.stable, func(r Route, _ int) bool { return b.polls[r] > 0 })
 }
 
+// isEffectOfCall also counts a write without a result, unless it is a poll, which falls within a call by chance.
+func (b *Baseline) isEffectOfCall(w Work) bool {
+	return w.isEffect() || (w.MayHaveChanged && b.polls[w.Route] == 0)
+}
+
 // learnJobs puts each background effect down to the last write before it.
 func (b *Baseline) learnJobs(t *Traffic, writes []Call) {
 	for _, w := range t.work {

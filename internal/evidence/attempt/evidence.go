@@ -54,7 +54,7 @@ func (b *Baseline) countInCall(t *Traffic, route Route, c Call) (done, usual int
 		return 0, 0, false
 	}
 	within := func(t *Traffic, c Call) map[Route]int {
-		return t.count(func(w Work) bool { return w.Call == c.Sent && w.IsDone && (w.Route == route || w.isEffect()) })
+		return t.count(func(w Work) bool { return w.Call == c.Sent && w.IsDone && (w.Route == route || b.isEffectOfCall(w)) })
 	}
 	now, then := within(t, c), within(b.last, before)
 	return now[route], then[route], !maps.Equal(now, then)

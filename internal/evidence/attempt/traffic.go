@@ -32,6 +32,8 @@ type Work struct {
 	Writes      bool
 	IsDone      bool // the callee has done a write, or the caller has got what it has read
 	IsEmpty     bool // it has found nothing
+	// MayHaveChanged is also true of an empty reply that proves nothing, such as that of a script.
+	MayHaveChanged bool
 }
 
 func (w Work) isEffect() bool { return w.Writes && w.IsDone && !w.IsEmpty }

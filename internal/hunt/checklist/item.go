@@ -2,6 +2,7 @@ package checklist
 
 import (
 	"fmt"
+	"strings"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/trial/known"
@@ -24,6 +25,9 @@ type Item struct {
 	Tries   int          `json:"tries,omitempty"`    // so many requests are hit, because the outcome depends on a race; 0 is like 1
 	After   *request.Aim `json:"after,omitempty"`    // the fault that brings the request out
 	PerPass int          `json:"per_pass,omitempty"` // about how often a run of the suite causes the request; 0: there is no suite
+
+	// Writes chooses among the requests of that name by the writes of their transaction; "": any request.
+	Writes request.Names `json:"writes,omitempty"`
 
 	Sites []Site `json:"sites,omitempty"` // see [Item.IsAttempt]
 
@@ -58,6 +62,8 @@ func (i Item) String() string {
 		return i.Service + " lost its power under load"
 	case i.Kind == StartAlone:
 		return fmt.Sprintf("%s was started while it could not reach %s", i.Service, i.Away)
+	case i.isAtVariant():
+		return fmt.Sprintf("%s, in a transaction with `%s`", i.Aim, strings.Join(i.Writes.All(), "`, `"))
 	case i.Kind == LongPause:
 		return i.Aim.String() + ", for longer than the longest timeout"
 	}
@@ -90,7 +96,8 @@ func (i Item) Repeats(other Item) bool {
 		return i.Name()
 	}
 	a, b := i.Aim, other.Aim
-	return a.From == b.From && a.To == b.To && a.Name == b.Name && class(i) == class(other)
+	isSameWork := i.Writes == other.Writes || !i.isAtVariant() || !other.isAtVariant()
+	return a.From == b.From && a.To == b.To && a.Name == b.Name && isSameWork && class(i) == class(other)
 }
 
 // LeavesAs reports whether the item and another fault both break the same request, and on the same side of its work.

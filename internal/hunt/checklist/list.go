@@ -58,6 +58,10 @@ func newLister(s Source) *lister {
 	}
 	for _, a := range d.Aims(totals, s.Completed) {
 		l.allowed[a] = true
+		if u := s.Survey.routes[routeOf(a)]; u != nil && u.isVoid() {
+			a.Empty = false
+			l.allowed[a] = true
+		}
 	}
 	return l
 }
@@ -78,11 +82,26 @@ func List(s Source) (items []Item, rare []string) {
 		l.addMigration(role.Name)
 	}
 	for _, one := range l.routes {
-		if u := s.Survey.routes[one]; u.effects > 0 && !u.inStart && !u.isStandIn && !l.recurs(one, u.effects) && l.allowed[one.aim(request.LoseReply)] {
-			rare = append(rare, one.String()+": "+one.name)
+		for _, name := range l.rareAt(one) {
+			rare = append(rare, one.String()+": "+name)
 		}
 	}
-	return l.items, rare
+	slices.Sort(rare)
+	return l.items, slices.Compact(rare)
+}
+
+// rareAt names the effect of a route if it is too rare, or else the writes that it commits too rarely.
+func (l *lister) rareAt(one route) []string {
+	u := l.Survey.routes[one]
+	lostReply := one.aim(request.LoseReply)
+	lostReply.Empty = u.emptyEffects > 0
+	switch {
+	case u.effects == 0, u.inStart, u.isStandIn, !l.allowed[lostReply]:
+		return nil
+	case !l.recurs(one, cmp.Or(u.effects-u.emptyEffects, u.effects)): // a pop needs jobs, however often it has found none
+		return []string{one.name}
+	}
+	return l.rareWrites(one, u).All()
 }
 
 // Retargeted returns a fault of a link that has met nothing in a run. Any request can stand for its link, so it now aims at one that was
@@ -113,7 +132,7 @@ func (l *lister) add(i Item) bool {
 	i.Place = one.link.String()
 	i.Subject = cmp.Or(i.Subject, one.name)
 	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
-		i.Finds = u.empty > 0 && i.Aim.Then.AtReply() && !i.Aim.Empty
+		i.Finds = u.awaitsValue(i.Aim)
 		if l.Passes > 0 {
 			i.PerPass = (u.served + l.Passes/2) / l.Passes
 		}
@@ -137,10 +156,15 @@ func (l *lister) addLink(on link) {
 			continue
 		}
 		all = append(all, one)
-		if l.recurs(one, u.effects) {
-			effects = append(effects, one)
+		isEffect := l.recurs(one, u.effects)
+		if isEffect {
 			l.addEffect(one, u)
-		} else if l.recurs(one, u.found+u.empty) {
+		}
+		if isEffect && !u.mayBeIdle() {
+			effects = append(effects, one)
+		}
+		mayOnlyRead := !isEffect || u.isVoid() || u.found > 0
+		if mayOnlyRead && l.recurs(one, u.found+u.empty) {
 			reads = append(reads, one)
 			l.addDecision(one, u)
 		}
@@ -177,21 +201,46 @@ func (l *lister) byFrequency(routes []route, count func(*usage) int) {
 }
 
 func (l *lister) addEffect(one route, u *usage) {
-	isPop := u.empty > 0 // its caller then holds a job
-	l.add(Item{Kind: NotDone, Fault: "not done", Aim: one.aim(request.Lose)})
-	l.add(Item{Kind: NotDone, Fault: "closed", Aim: one.aim(request.Close)})
-	l.addInside(one)
-	l.add(Item{Kind: LostReply, Fault: "reply lost", Aim: one.aim(request.LoseReply)})
-	crash := Item{Kind: Crash, Fault: "caller crashes", Aim: one.aim(request.KillCaller)}
+	isPop := u.empty > 0 && !u.isVoid() && u.found == 0 // its caller then holds a job
+	row := Item{IsOptional: u.mayBeIdle()}
+	if u.lookalikes > 0 {
+		row.Writes = anyWrite
+	}
+	l.addBreaks(one, row)
+	if u.emptyEffects >= leastSeen && !u.isVoid() {
+		empty := row.with(LostReply, "empty reply lost", one.aim(request.LoseReply))
+		empty.Aim.Empty = true
+		empty.IsOptional = true
+		l.add(empty)
+	}
+	crash := row.with(Crash, "caller crashes", one.aim(request.KillCaller))
 	if isPop && l.isCalled(one.from) { // the process may die before it has acknowledged that job
 		crash.Tries = raceTries
 	}
 	if !l.add(crash) && !l.allowed[one.aim(request.Lose)] { // the caller is a test
-		l.add(Item{Kind: Crash, Fault: "server crashes", Aim: one.aim(request.KillCallee)})
+		l.add(row.with(Crash, "server crashes", one.aim(request.KillCallee)))
 	}
 	if isPop && l.Drawer.Skips() {
 		l.add(Item{Kind: LongPause, Fault: "caller sleeps long", Aim: one.aim(request.PauseCaller)})
 	}
+	l.addVariants(one, u)
+}
+
+// addBreaks adds the faults that each site of an effect gets. "row" has what their items share.
+func (l *lister) addBreaks(one route, row Item) {
+	l.add(row.with(NotDone, "not done", one.aim(request.Lose)))
+	l.add(row.with(NotDone, "closed", one.aim(request.Close)))
+	if !row.isAtVariant() {
+		l.addInside(one)
+	}
+	l.add(row.with(LostReply, "reply lost", one.aim(request.LoseReply)))
+}
+
+func (i Item) with(kind Kind, fault string, aim request.Aim) Item {
+	i.Kind = kind
+	i.Fault = fault
+	i.Aim = aim
+	return i
 }
 
 func (l *lister) isCalled(service string) bool {

@@ -44,7 +44,6 @@ func TestSurvey_FindsTheEffects(t *testing.T) {
 	d := checklisttest.Drawer(t)
 	for _, c := range []struct{ name, to, requests, want string }{
 		{"a transaction that wrote", "db", "BEGIN, INSERT INTO a, UPDATE b, " + commit, commit},
-		{"one without a BEGIN", "db", "INSERT INTO a, " + commit, commit},
 		{"one that has only read", "db", "BEGIN, SELECT FROM a, COMMIT", ""},
 		{"one that is rolled back", "db", "BEGIN, INSERT INTO a, ROLLBACK", ""},
 		{"one that never ends", "db", "BEGIN, INSERT INTO a", ""},

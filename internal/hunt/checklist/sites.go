@@ -14,9 +14,16 @@ type Span struct{ From, To int64 }
 
 // occurrence is a request that has succeeded in one of those runs.
 type occurrence struct {
-	run     int
-	call    int64 // see [request.Record]
-	isEmpty bool
+	run      int
+	call     int64 // see [request.Record]
+	isEmpty  bool
+	isEffect bool
+	writes   request.Names // see [request.Record]
+}
+
+// has reports whether a fault that demands some writes is meant for the occurrence.
+func (o occurrence) has(writes request.Names) bool {
+	return writes == "" || writes == o.writes || (writes == anyWrite && o.isEffect)
 }
 
 // FollowCalls makes the survey learn the sites from some runs of the suite, beside which no other load has run. It must come before Add.
@@ -34,7 +41,7 @@ func (s *Survey) noteCall(one route, u *usage, r request.Record) {
 		s.calls[r.Sent] = r.Name
 	}
 	if r.Outcome == request.OK {
-		u.occurrences = append(u.occurrences, occurrence{run, r.Call, r.Status == request.Empty})
+		u.occurrences = append(u.occurrences, occurrence{run, r.Call, r.Status == request.Empty, r.Change == request.Committed, writesOf(r)})
 	}
 }
 
@@ -75,11 +82,15 @@ func (s *Survey) timesInFirst(name string, all []occurrence, counts func(occurre
 }
 
 // sitesAt returns at least one site for a fault at a request.
-func (l *lister) sitesAt(a request.Aim) (sites []Site) {
+func (l *lister) sitesAt(a request.Aim, writes request.Names) (sites []Site) {
 	u := l.Survey.routes[routeOf(a)]
-	finds := u.empty > 0 && a.Then.AtReply() && !a.Empty
-	isMatched := func(o occurrence) bool { return (!finds && !a.Empty) || o.isEmpty == a.Empty }
-	matters := func(o occurrence) bool { return isMatched(o) && (u.effects == 0 || a.Empty || !o.isEmpty) }
+	finds := u.awaitsValue(a)
+	isAtEmpty := a.Empty || u.isVoid()
+	isMatched := func(o occurrence) bool { return o.has(writes) && ((!finds && !a.Empty) || o.isEmpty == a.Empty) }
+	matters := func(o occurrence) bool {
+		isIdle := u.effects > 0 && o.isEmpty && (!o.isEffect || u.polls > 0)
+		return isMatched(o) && (isAtEmpty || !isIdle)
+	}
 	matched, mattering := l.Survey.timesByCall(u.occurrences, isMatched), l.Survey.timesByCall(u.occurrences, matters)
 	for _, call := range slices.Sorted(maps.Keys(mattering)) {
 		site := Site{Request: a.Name, Call: call, Times: matched[call], Finds: finds, IsSample: call == ""}
@@ -88,6 +99,10 @@ func (l *lister) sitesAt(a request.Aim) (sites []Site) {
 		}
 		if call == trap.Background { // the others are polls
 			site.Times = mattering[call]
+		}
+		if isAtEmpty && u.emptyEffects > 0 && u.polls > 0 { // an idle worker's polls are all alike
+			site.Times = 1
+			site.InCall = 0
 		}
 		sites = append(sites, site)
 	}
@@ -114,9 +129,13 @@ func (l *lister) sitesOf(i Item) []Site {
 	case i.After != nil, i.Kind.is(Series, Held, Paused):
 		return []Site{{Request: i.Aim.Name, Times: 1, Finds: i.Finds}}
 	}
-	sites := l.sitesAt(i.Aim)
+	sites := l.sitesAt(i.Aim, i.Writes)
+	if i.isAtVariant() && len(sites) > 1 {
+		shared := l.Survey.sharedCalls(l.Survey.routes[routeOf(i.Aim)], i.Writes)
+		sites = slices.DeleteFunc(sites, func(s Site) bool { return shared[s.Call] == 0 })
+	}
 	for _, other := range l.othersFor(i) {
-		sites = append(sites, l.sitesAt(other.aim(i.Aim.Then))...)
+		sites = append(sites, l.sitesAt(other.aim(i.Aim.Then), i.Writes)...)
 	}
 	isAtEach := i.Kind.is(NotDone, LostReply) || (i.Kind == OnLink && i.Subject != OfConnections) || i.Aim.Then == request.Abort
 	for n := range sites {
@@ -133,7 +152,7 @@ func (l *lister) othersFor(i Item) (others []route) {
 	own := routeOf(i.Aim)
 	isEffect := func(one route) bool { return l.recurs(one, l.Survey.routes[one].effects) }
 	for _, one := range l.routes {
-		isLateWrite := i.Aim.Then == request.LateReply && isEffect(own) && isEffect(one)
+		isLateWrite := i.Aim.Then == request.LateReply && isEffect(own) && isEffect(one) && !l.Survey.routes[one].mayBeIdle()
 		isDeadlock := i.Aim.Then == request.Abort && l.recurs(one, l.Survey.routes[one].served)
 		if one != own && one.link == own.link && l.allowed[one.aim(i.Aim.Then)] && (isLateWrite || isDeadlock) {
 			others = append(others, one)

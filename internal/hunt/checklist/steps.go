@@ -197,6 +197,7 @@ func (w *writer) requests() stage.Action {
 	if nth := max(w.Nth, w.Item.Nth); nth > 1 {
 		r.Nth = nth
 	}
+	r.Writes = w.Writes.All()
 	if w.Finds {
 		r.Finds = trap.Something
 	}

@@ -15,7 +15,7 @@ import (
 const (
 	mostRoutes      = 10_000
 	mostConnections = 10_000
-	mostPending     = 64 // writes of one connection
+	mostWrites      = 64 // of one transaction
 	mostFailures    = 16 // of one node
 	mostOfStart     = 2000
 )
@@ -49,21 +49,38 @@ type usage struct {
 
 	occurrences  []occurrence
 	transactions []*transaction // that end with this commit
-	inside       int            // the transactions that have had this write
+	variants     map[request.Names]variant
+	inside       int // the transactions that have had this write
 
-	served  int
-	effects int // after which the callee held something new
-	found   int // reads
-	empty   int // reads and writes that have found nothing
+	served       int
+	effects      int // after which the callee may have held something new
+	emptyEffects int // those of them whose reply had no value
+	lookalikes   int // requests that have changed nothing, although their status is not Empty
+	polls        int // requests of no call whose reply had no value
+	found        int // reads
+	empty        int // reads and writes that have found nothing
 	// A write has followed so many reads directly. Those outside of a transaction that found something are counted again.
 	foundThenWrote, emptyThenWrote, aloneThenWrote int
 }
 
+// isVoid reports whether the route is an effect whose replies have no value, as a rule.
+func (u *usage) isVoid() bool {
+	return u.emptyEffects >= leastSeen && u.effects-u.emptyEffects < leastSeen
+}
+
+// mayBeIdle reports whether the route is an effect that cannot be told from the poll of an idle worker.
+func (u *usage) mayBeIdle() bool { return u.isVoid() && u.polls > 0 }
+
+// awaitsValue reports whether a fault should pass over the replies that have no value.
+func (u *usage) awaitsValue(a request.Aim) bool {
+	hasBoth := 0 < u.empty && u.empty < u.served
+	return hasBoth && !u.isVoid() && a.Then.AtReply() && !a.Empty
+}
+
 // session is the state of one connection.
 type session struct {
-	isOpen  bool    // a transaction has begun
-	pending []route // writes that may belong to a transaction without a BEGIN
-	writes  []route // all different ones since the last commit, in order
+	hasBegun bool    // its caller has asked for a transaction
+	writes   []route // the different ones that are not yet committed, in order
 
 	read      *usage // the last request, if it was a read
 	wasEmpty  bool
@@ -126,11 +143,13 @@ func (s *Survey) Add(r request.Record) {
 	}
 	u.first = cmp.Or(u.first, r.Sent)
 	u.last = r.Sent
+	p := protocols.Purpose(r.Kind)
+	r.Change = r.ChangeFor(p)
 	s.noteCall(one, u, r)
 	if r.Outcome == request.OK {
 		u.served++
 		s.noteCause(u, r)
-		s.follow(s.sessionOf(r.Connection), one, u, r, isStart)
+		s.follow(one, u, r, p)
 	} else if r.Outcome != request.Error || protocols.Meaning(r).IsRefusal() {
 		latest := s.failures[r.From]
 		s.failures[r.From] = append(latest[max(0, len(latest)+1-mostFailures):], failure{one, r.Marks, r.Ended})
@@ -169,19 +188,39 @@ func (s *Survey) sessionOf(connection int) *session {
 }
 
 // follow takes a request that has succeeded.
-func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isStart bool) {
-	p := protocols.Purpose(r.Kind)
+func (s *Survey) follow(one route, u *usage, r request.Record, p request.Purpose) {
+	c := s.sessionOf(r.Connection)
 	u.isStandIn = p.StandsFor != ""
-	head := r.Kind
-	head.Name, _, _ = strings.Cut(r.Name, "; ") // several statements may begin with a BEGIN
+	s.noteGreeting(c, one, p)
 	isEmpty := r.Status == request.Empty
-	if p.Aborts {
-		*c = session{hasWorked: true}
-		return
+	isWork := !p.Prepares && !p.Commits
+	if r.Change == request.Committed {
+		s.noteEffect(one, u, r, c.writes)
 	}
-	if protocols.Purpose(head).Begins {
-		s.settle(c)
-		c.isOpen = true
+	if r.Change == request.Unchanged && !isEmpty {
+		u.lookalikes++
+	}
+	if isWork && r.Change != request.Unchanged {
+		c.noteWrite(one)
+	}
+	looksLikeRead := isEmpty || (!p.MayWrite && !p.ByServer) // it may be an effect as well
+	if isWork && looksLikeRead {
+		c.noteRead(u, r, p)
+	}
+	switch {
+	case p.Commits, p.Aborts:
+		*c = session{hasWorked: true}
+	case p.Begins, r.Change == request.Committed:
+		c.hasBegun = p.Begins
+		c.writes = nil
+	case strings.HasPrefix(r.Name, "BEGIN; "):
+		c.hasBegun = true
+	}
+}
+
+func (s *Survey) noteGreeting(c *session, one route, p request.Purpose) {
+	if p.Aborts {
+		return
 	}
 	if !c.hasWorked && p.Prepares && !p.Begins && p.Greets {
 		c.greeting = one
@@ -189,45 +228,29 @@ func (s *Survey) follow(c *session, one route, u *usage, r request.Record, isSta
 		s.greetings[one.link] = c.greeting
 	}
 	c.hasWorked = c.hasWorked || !p.Prepares
-	switch {
-	case p.Prepares:
-	case p.Commits:
-		if len(c.writes) > 0 || (head.Name != r.Name && p.MayWrite) {
-			s.noteEffect(one, isStart)
-			if !isStart && len(c.writes) > 0 {
-				s.noteTransaction(one, c.writes)
-			}
-		}
-		*c = session{hasWorked: true}
-	case (p.MayWrite || p.ByServer) && !isEmpty:
-		c.noteWrite(one)
-		if c.isOpen {
-			return
-		}
-		if isStart || !p.MayBeUncommitted || len(c.pending) == mostPending {
-			s.noteEffect(one, isStart)
-		} else {
-			c.pending = append(c.pending, one)
-		}
-	default:
-		if isEmpty {
-			u.empty++
-			u.lastEmpty = r.Sent
-		} else {
-			u.found++
-		}
-		u.namesNoData = p.NamesNoData
-		c.read = u
-		c.wasEmpty = isEmpty
-		c.wasInside = c.isOpen
-		if p.MayWrite { // an empty poll decides nothing
-			c.read = nil
-		}
+}
+
+func (c *session) noteRead(u *usage, r request.Record, p request.Purpose) {
+	c.wasEmpty = r.Status == request.Empty
+	c.wasInside = c.hasBegun
+	if c.wasEmpty {
+		u.empty++
+		u.lastEmpty = r.Sent
+	} else {
+		u.found++
+	}
+	if c.wasEmpty && r.Call == request.NoCall {
+		u.polls++
+	}
+	u.namesNoData = p.NamesNoData && u.effects == 0
+	c.read = u
+	if p.MayWrite { // an empty poll decides nothing
+		c.read = nil
 	}
 }
 
 func (c *session) noteWrite(one route) {
-	if !slices.Contains(c.writes, one) && len(c.writes) < mostPending {
+	if !slices.Contains(c.writes, one) && len(c.writes) < mostWrites {
 		c.writes = append(c.writes, one)
 	}
 	switch {
@@ -243,30 +266,27 @@ func (c *session) noteWrite(one route) {
 	c.read = nil
 }
 
-// settle takes the pending writes of a connection for effects, since no commit has followed them.
-func (s *Survey) settle(c *session) {
-	for _, one := range c.pending {
-		s.noteEffect(one, false)
+// noteEffect takes an effect, and the earlier writes that it commits.
+func (s *Survey) noteEffect(one route, u *usage, r request.Record, writes []route) {
+	isEmpty := r.Status == request.Empty
+	if r.Phase == request.Starting {
+		if !isEmpty && len(s.ofStart[one.from]) < mostOfStart { // a worker's first poll is not the end of its migration
+			s.ofStart[one.from] = append(s.ofStart[one.from], one)
+		}
+		return
 	}
-	c.pending = nil
-	c.writes = nil
-}
-
-func (s *Survey) noteEffect(one route, isStart bool) {
-	if !isStart {
-		s.routes[one].effects++
-	} else if len(s.ofStart[one.from]) < mostOfStart {
-		s.ofStart[one.from] = append(s.ofStart[one.from], one)
+	u.effects++
+	if isEmpty {
+		u.emptyEffects++
+	}
+	u.noteVariant(r)
+	if len(writes) > 0 && len(r.Writes) > 0 {
+		s.noteTransaction(one, slices.Clone(writes))
 	}
 }
 
 // End says that no request follows.
-func (s *Survey) End() {
-	for _, c := range s.sessions {
-		s.settle(c)
-	}
-	clear(s.sessions)
-}
+func (s *Survey) End() { clear(s.sessions) }
 
 // CameSince reports whether the request of an item was made since a moment.
 func (s *Survey) CameSince(i Item, when int64) bool {

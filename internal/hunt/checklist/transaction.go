@@ -54,7 +54,7 @@ func (l *lister) addInside(commit route) {
 func (l *lister) writeInside(t *transaction) (write route, isOwn bool) {
 	for _, one := range slices.Backward(t.writes) {
 		u := l.Survey.routes[one]
-		if u.inside == t.times && u.effects == 0 && l.allowed[one.aim(request.Close)] {
+		if u.inside == t.times && u.effects+u.found == 0 && l.allowed[one.aim(request.Close)] {
 			return one, true
 		}
 	}

@@ -116,8 +116,7 @@ func (d Drawer) occasions(a request.Aim, t request.Total, byJob bool) (all []req
 	if !byJob && isSeen {
 		all = append(all, a)
 	}
-	// A caller that has found nothing holds nothing. But it may rely on that answer, or wait for it.
-	if !byJob && t.Timeline.Empty > 0 && a.Then.Is(request.HoldReply, request.LateReply, request.LeaveDead) {
+	if !byJob && mattersIfEmpty(a.Then, t.Timeline) {
 		empty := a
 		empty.Empty = true
 		all = append(all, empty)
@@ -127,6 +126,19 @@ func (d Drawer) occasions(a request.Aim, t request.Total, byJob bool) (all []req
 		all = append(all, a)
 	}
 	return all
+}
+
+// mattersIfEmpty reports whether an action is worth trying at a reply without a value.
+func mattersIfEmpty(then request.Action, served request.Served) bool {
+	switch then {
+	case request.HoldReply, request.LateReply, request.LeaveDead: // the caller holds nothing, but may rely on that answer, or wait for it
+		return served.Empty > 0
+	case request.LoseReply:
+		return served.EmptyEffects > 0
+	case request.CloseReply, request.CutReply, request.KillCaller, request.KillCallee:
+		return served.EmptyEffects > 0 && served.Others == 0
+	}
+	return false
 }
 
 // repeatsStart reports whether a service must cope with a failed request in its first start. Nobody runs a failed command of init or

@@ -2,6 +2,7 @@ package request
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 )
@@ -16,6 +17,7 @@ type Moment struct {
 	Sent       int64
 	Call       int64  // see [Record]
 	CallName   string // of that call
+	Writes     Names  // see [Step.Writes]; empty at a reply that shows that nothing has changed
 	Reply      bool
 	Empty      bool          // the reply has the status Empty
 	Idle       time.Duration // for how long neither side has sent anything; 0: a request or a reply passes now
@@ -38,6 +40,30 @@ func (n Names) All() []string {
 		return nil
 	}
 	return strings.Split(string(n), "\n")
+}
+
+// Has reports whether a name is in the list.
+func (n Names) Has(name string) bool {
+	for one := range strings.SplitSeq(string(n), "\n") {
+		if one == name {
+			return true
+		}
+	}
+	return false
+}
+
+// With adds a name to a sorted list, unless the name is empty or the list is full.
+func (n Names) With(name string) Names {
+	const most = 32
+	if n == "" {
+		return Names(name)
+	}
+	if name == "" || n.Has(name) || strings.Count(string(n), "\n")+1 >= most {
+		return n
+	}
+	all := append(n.All(), name)
+	slices.Sort(all)
+	return NamesOf(all)
 }
 
 // LongIdle is how long a connection under load is idle if it is a spare one of a pool, or only listens.

@@ -10,10 +10,8 @@ type Purpose struct {
 	Commits  bool
 	Aborts   bool // a transaction
 	Greets   bool // a new connection begins with it, and it is no part of a later request
-	// MayBeUncommitted says that a commit may follow, although no transaction was seen to begin.
-	MayBeUncommitted bool
-	ByServer         bool // the callee sends it unasked, so only the actions at a reply can hit it
-	OneWay           bool // it needs no reply, so only the actions before a reply can hit it
+	ByServer bool // the callee sends it unasked, so only the actions at a reply can hit it
+	OneWay   bool // it needs no reply, so only the actions before a reply can hit it
 	// NamesNoData says that it reads no table or key, like the SELECT 1 with which a pool tests a connection.
 	NamesNoData bool
 	// HasHeartbeat says that the protocol itself ends a wait on a dead connection, though only after minutes.

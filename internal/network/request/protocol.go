@@ -69,8 +69,10 @@ type Pending interface {
 	Targets(target string, hasKey bool)
 	// Conceals says that the values may hold a credential.
 	Conceals()
-	// Has takes what a statement does to the data. It must come before End.
+	// Has takes what a request does to the data. It must come before End.
 	Has(Effect)
+	// AlsoWrites names a possible write that the name of the request does not show, such as a function in a query. It follows Ask at once.
+	AlsoWrites(name string)
 	// Keeps takes the head of a request of HTTP/1, after Targets and before its body.
 	Keeps(head *http.Request)
 	// Creates takes the header Location of a reply.

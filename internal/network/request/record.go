@@ -64,6 +64,11 @@ type Record struct {
 	// ErrorInside describes an error that came with a status of success, as in GraphQL. Only stored records have it.
 	ErrorInside string `json:"error_inside,omitempty"`
 
+	// Change is empty if the name and the status imply it: see [Record.ChangeFor].
+	Change Change `json:"change,omitempty"`
+	// Writes names what an effect has committed, unless that is only the request itself.
+	Writes []string `json:"writes,omitempty"`
+
 	// Call is Sent of the client's request that has caused this one or is this one, or else NoCall or SeveralCalls.
 	Call int64 `json:"call,omitempty"`
 

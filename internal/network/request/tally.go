@@ -41,9 +41,15 @@ type Total struct {
 type Served struct {
 	Empty  int `json:"empty,omitempty"` // with that status
 	Others int `json:"others,omitempty"`
+	// EmptyEffects counts those of Empty that may still have changed data, such as a script without a result.
+	EmptyEffects int `json:"empty_effects,omitempty"`
 }
 
-func (s *Served) add(other Served) { s.Empty, s.Others = s.Empty+other.Empty, s.Others+other.Others }
+func (s *Served) add(other Served) {
+	s.Empty += other.Empty
+	s.Others += other.Others
+	s.EmptyEffects += other.EmptyEffects
+}
 
 func (t *Total) count(r Record) {
 	t.Outcomes[r.Outcome]++
@@ -52,6 +58,9 @@ func (t *Total) count(r Record) {
 	one := Served{Others: 1}
 	if r.Status == Empty {
 		one = Served{Empty: 1}
+	}
+	if r.Change == Committed {
+		one.EmptyEffects = one.Empty
 	}
 	if r.Replied != 0 && r.Phase == Starting {
 		t.Start.add(one)
@@ -99,6 +108,10 @@ func NewTally() *Tally {
 // Add counts a request. It returns it without the values that the tally has learned so far.
 func (t *Tally) Add(r Record) Record {
 	r.Name, r.Marks = t.paths.general(r.Kind), r.Content.marks(t.key)
+	r.Writes = slices.Clone(r.Writes)
+	for i, name := range r.Writes {
+		r.Writes[i] = t.paths.general(Kind{To: r.To, Port: r.Port, Protocol: r.Protocol, Name: name})
+	}
 	t.signs.add(r)
 	if t.of(r.Kind).count(r); r.Outcome == Dead && r.Protocol != TCP && len(t.dead) < maxDead &&
 		!slices.ContainsFunc(t.dead, func(older Record) bool { return older.Connection == r.Connection }) {

@@ -2,14 +2,21 @@ package request
 
 import "net/http"
 
-// Effect is what a statement of SQL does to the data. Values are combined with |.
+// Effect is what a request does to the data. Values are combined with |.
 type Effect uint8
 
 // The effects.
 const (
 	EndsTransaction Effect = 1 << iota // no transaction is open after the reply
 	MayOverwrite                       // it is an INSERT that may have added no row, although its status is not Empty
+	InTransaction                      // the reply says that a transaction is open
+	ChangesNothing                     // the request itself is known to have changed nothing
+	CommitsEarlier                     // it commits the earlier writes of its transaction, even if it begins another
+	UndoesEarlier                      // it rolls them back
+	CommitsOwn                         // it commits a write of its own, even if it begins another transaction
 )
+
+func (e Effect) has(anyOf Effect) bool { return e&anyOf != 0 }
 
 // Exchange is a client's request of HTTP/1 with its reply. It may hold a login, so it must never be stored.
 type Exchange struct {

@@ -24,6 +24,7 @@ type Request struct {
 	Name      string            `yaml:"name"`       // as it is recorded; * stands for any text
 	Narrow    bool              `yaml:"narrow"`     // {} stands only for a value, and not for a fixed word
 	Call      string            `yaml:"call"`       // the request of the tests that causes it; none: background work
+	Writes    []string          `yaml:"writes"`     // all those of its transaction
 	New       bool              `yaml:"new"`        // no request of its name was seen before the step
 	Finds     string            `yaml:"finds"`      // something or nothing
 	Nth       int               `yaml:"nth"`        // of the matching requests; default 1
@@ -125,6 +126,8 @@ func (r *Request) Validate(v stage.Value) {
 		v.At("call").Wrong("has more than %d bytes: end it with *", longestName)
 	case r.Call != "" && (r.During != "" || r.Then.WhileIdle()):
 		v.At("call").Wrong("no test causes a first start or an idle connection: remove this key")
+	case slices.ContainsFunc(r.Writes, func(name string) bool { return name == "" || len(name) > longestName }):
+		v.At("writes").Wrong("each name must have 1 to %d bytes: write it as requests.jsonl has it, or end it with *", longestName)
 	case r.Name == request.Connect:
 		v.At("name").Wrong("an attempt to connect is no request: use a partition with `mode: refuse`")
 	case r.Nth < 0:
@@ -160,6 +163,8 @@ func (r *Request) validateIdle(v stage.Value) {
 	switch {
 	case r.Finds != "":
 		v.At("finds").Wrong(useless, r.Then)
+	case len(r.Writes) > 0:
+		v.At("writes").Wrong(useless, r.Then)
 	case r.New:
 		v.At("new").Wrong(useless, r.Then)
 	case r.Nth != 0:
@@ -184,6 +189,7 @@ func (r *Request) rule(sys *system.System, nodes []string, pick func(selector.Se
 	rule := trap.Rule{Name: r.Name, New: r.New, Finds: r.Finds, Nth: r.Nth, Idle: time.Duration(r.Idle), Then: r.Then, For: time.Duration(r.For)}
 	rule.NeedsLock = r.NeedsLock
 	rule.Call = r.Call
+	rule.Writes = r.Writes
 	rule.Narrow = r.Narrow
 	rule.Times = r.Times
 	if r.Then.Is(request.Late, request.LateReply) {

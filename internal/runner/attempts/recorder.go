@@ -76,12 +76,13 @@ func (r *Recorder) Observe(one request.Record) {
 	if purpose.Prepares || (isCall && !one.IsAwaited()) {
 		return
 	}
-	writes := purpose.MayWrite || purpose.Commits
+	mayHaveChanged := one.ChangeFor(purpose) != request.Unchanged && !purpose.ByServer
+	writes := purpose.MayWrite || purpose.Commits || mayHaveChanged
 	isAnsweredInVain := one.ReplyBegan && one.Outcome != request.Error
 	r.present.AddWork(attempt.Work{
 		Route: attempt.Route{From: r.services[one.From], To: r.services[one.To], Name: cmp.Or(purpose.StandsFor, one.Name)},
 		Call:  one.Call, Connection: one.Connection, Sent: one.Sent, Ended: one.Ended, Writes: writes,
-		IsDone: one.Outcome == request.OK || (writes && isAnsweredInVain), IsEmpty: one.Status == request.Empty,
+		IsDone: one.Outcome == request.OK || (writes && isAnsweredInVain), IsEmpty: one.Status == request.Empty, MayHaveChanged: mayHaveChanged,
 	})
 }
 

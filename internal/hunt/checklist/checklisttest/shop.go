@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/system"
 )
 
@@ -35,7 +36,9 @@ func Drawer(t testing.TB, faults ...string) draw.Drawer {
 }
 
 // Connection returns requests that have succeeded. Those to db are SQL, and the others HTTP. A name that ends with "?" has found nothing.
+// It has then changed nothing, unless it calls a function.
 func Connection(from, to string, names ...string) (all []request.Record) {
+	var transactions request.Transactions
 	for _, name := range names {
 		r := request.Record{Kind: request.Kind{From: from, To: to, Protocol: "http"}, Outcome: request.OK}
 		if to == "db" {
@@ -45,6 +48,10 @@ func Connection(from, to string, names ...string) (all []request.Record) {
 		if r.Name != name {
 			r.Status = request.Empty
 		}
+		if r.Name != name && !strings.Contains(name, "()") {
+			r.Content.Has(request.ChangesNothing)
+		}
+		transactions.Answer(transactions.Ask(r.Name, protocols.Purpose(r.Kind), false), &r)
 		all = append(all, r)
 	}
 	return all
@@ -89,6 +96,9 @@ func Totals(records []request.Record) (s request.Summary) {
 			served.Empty++
 		} else {
 			served.Others++
+		}
+		if r.Status == request.Empty && r.Change == request.Committed {
+			served.EmptyEffects++
 		}
 	}
 	return s

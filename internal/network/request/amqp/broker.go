@@ -70,6 +70,8 @@ func (p *parser) reply(ch *channel, m method, f fields) func(body []byte) {
 			c.Returns(body)
 			c.End(request.OK, "")
 		}
+	case m == basicGetOK:
+		c.Has(request.ChangesNothing)
 	case m == connectionOpenOK:
 		p.isOpen = true
 	case m == basicConsumeOK:

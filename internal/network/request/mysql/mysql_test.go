@@ -52,7 +52,7 @@ func TestParser_Effects(t *testing.T) {
 	w.Send(callee, ok(1, autocommit)+ok(1, inTransaction)+ok(2, inTransaction))
 	var got []request.Effect
 	for _, r := range w.Records()[1:] {
-		got = append(got, request.ValuesOf(&r).Effects)
+		got = append(got, request.ValuesOf(&r).Effects&(request.EndsTransaction|request.MayOverwrite))
 	}
 	if want := []request.Effect{request.EndsTransaction, 0, request.MayOverwrite}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

@@ -79,7 +79,7 @@ func hasReplies(answer []byte, count int, abilities uint32) bool {
 	p := &parser{abilities: abilities}
 	s := request.NewStream(bytes.NewReader(answer))
 	for range count {
-		if _, err := p.readResults(s, call{Pending: hidden{}}); err != nil {
+		if _, err := p.readResults(s, &call{Pending: hidden{}}); err != nil {
 			return false
 		}
 	}

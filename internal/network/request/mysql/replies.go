@@ -62,7 +62,7 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 	case fetch:
 		last, err = readUntil(s, isEOF)
 	default:
-		last, err = p.readResults(s, c)
+		last, err = p.readResults(s, &c)
 	}
 	if err == nil {
 		p.end(c, last)
@@ -72,6 +72,11 @@ func (p *parser) readReply(s *request.Stream) (err error) {
 
 // end takes the last packet of a reply.
 func (p *parser) end(c call, last packet) {
+	const deadlock = 1213
+	c.Has(c.Effects())
+	if c.command == resetConnection || (last.kind() == failed && last.number(1, 2) == deadlock) {
+		c.Has(request.UndoesEarlier | request.EndsTransaction)
+	}
 	if last.kind() == failed {
 		p.session.EndTransaction() // it may have, and the packet does not say
 		c.End(request.Error, strconv.Itoa(int(last.number(1, 2))))
@@ -81,6 +86,8 @@ func (p *parser) end(c call, last packet) {
 	if isStatement && last.status()&inTransaction == 0 {
 		p.session.EndTransaction()
 		c.Has(request.EndsTransaction)
+	} else if isStatement {
+		c.Has(request.InTransaction)
 	}
 	if isOK(last) && !c.IsCall { // the last rows of a procedure come before such a packet
 		p.status = ""
@@ -98,9 +105,14 @@ func countsNoRow(k packet) bool {
 }
 
 // readResults returns the last packet of the last result of a statement.
-func (p *parser) readResults(s *request.Stream, of call) (packet, error) {
+func (p *parser) readResults(s *request.Stream, of *call) (packet, error) {
 	for {
-		last, err := p.readResult(s, of)
+		last, err := p.readResult(s, *of)
+		if isOK(last) {
+			of.NoteResult(countsNoRow(last))
+		} else {
+			of.NoteResult(p.status == request.Empty)
+		}
 		if err != nil || last.kind() == failed || last.status()&moreResults == 0 {
 			return last, err
 		}

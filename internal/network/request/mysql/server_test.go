@@ -14,13 +14,17 @@ import (
 )
 
 func TestServer(t *testing.T) {
+	drivertest.Needs(t, "mariadb-install-db", "apt-get install mariadb-server")
+	data := "--datadir=" + t.TempDir()
+	must(t, exec.Command("mariadb-install-db", "--no-defaults", data, "--skip-test-db", "--skip-name-resolve", "--innodb-log-file-size=8M").Run())
 	server, _ := drivertest.StartServer(t, "ready for connections", "mariadb-server", "/usr/sbin/mariadbd", func(port string) []string {
 		return []string{
-			"--no-defaults", "--datadir=" + t.TempDir(), "--bind-address=127.0.0.1", "--port=" + port, "--socket=s", "--user=root", "--skip-grant-tables",
+			"--no-defaults", data, "--bind-address=127.0.0.1", "--port=" + port, "--socket=s", "--user=root", "--skip-grant-tables",
 			"--innodb-log-file-size=8M", "--max-allowed-packet=32M",
 		}
 	})
 	t.Run("names", func(t *testing.T) { testNames(t, server) })
+	t.Run("effects", func(t *testing.T) { testEffects(t, server) })
 	t.Run("abort", func(t *testing.T) { testAbort(t, server) })
 }
 

@@ -63,6 +63,8 @@ type ignored struct {
 
 func (*ignored) Begin() {}
 
+func (*ignored) AlsoWrites(string) {}
+
 func (*ignored) HasBody(_, _ int64) {}
 
 func (one *ignored) Rename(name string) { one.protocol.Purpose(name) }

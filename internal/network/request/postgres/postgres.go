@@ -67,7 +67,14 @@ type call struct {
 
 func (c call) end(outcome request.Outcome, status string) {
 	if c.pending != nil {
+		c.pending.Has(c.Effects())
 		c.pending.End(outcome, status)
+	}
+}
+
+func (c call) has(effect request.Effect) {
+	if c.pending != nil {
+		c.pending.Has(effect)
 	}
 }
 
@@ -205,6 +212,7 @@ func (p *parser) readReply(s *request.Stream) error {
 		if p.queue[0].status = ""; bytes.HasSuffix(body, []byte(" 0\x00")) { // as in SELECT 0
 			p.queue[0].status = request.Empty
 		}
+		p.queue[0].NoteResult(p.queue[0].status == request.Empty)
 		if !first.untilReady {
 			p.executed()
 		}
@@ -231,6 +239,7 @@ func (p *parser) executed() {
 	first := p.queue[0]
 	if p.queue = p.queue[1:]; len(p.queue) > 0 && p.queue[0].pending == nil {
 		p.queue[0].pending, p.queue[0].status = first.pending, first.status
+		first.has(first.Effects())
 	} else {
 		first.end(request.OK, first.status)
 	}
@@ -246,8 +255,10 @@ func (p *parser) ready() {
 			c.end(request.Error, "skipped")
 			continue
 		}
-		if p.state == idle && c.pending != nil {
-			c.pending.Has(request.EndsTransaction)
+		if p.state == idle {
+			c.has(request.EndsTransaction)
+		} else {
+			c.has(request.InTransaction)
 		}
 		c.end(request.OK, c.status)
 		break

@@ -87,7 +87,7 @@ func TestParser_Effects(t *testing.T) {
 	w.Send(callee, done+ready("I")+done+ready("T")+done+ready("I")+done+ready("I"))
 	var got []request.Effect
 	for _, r := range w.Records()[1:] {
-		got = append(got, request.ValuesOf(&r).Effects)
+		got = append(got, request.ValuesOf(&r).Effects&(request.EndsTransaction|request.MayOverwrite))
 	}
 	if want := []request.Effect{ends, 0, ends | overwrites, ends | overwrites}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

@@ -18,6 +18,7 @@ func TestServer(t *testing.T) {
 	server, _ := url.Parse(drivertest.StartPostgres(t))
 	server.RawQuery = "sslmode=disable"
 	t.Run("names", func(t *testing.T) { testNames(t, *server) })
+	t.Run("effects", func(t *testing.T) { testEffects(t, *server) })
 	t.Run("abort", func(t *testing.T) { testAbort(t, *server) })
 }
 

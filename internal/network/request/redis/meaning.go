@@ -2,6 +2,7 @@ package redis
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"whitewater/internal/network/request"
@@ -36,6 +37,23 @@ func (Protocol) Purpose(name string) request.Purpose {
 		Begins: name == "MULTI", Commits: commits.MatchString(name), Aborts: name == "DISCARD", Greets: greets.MatchString(name),
 		StandsFor: byDigest(name),
 	}
+}
+
+// effectIfEmpty returns what a reply without a value proves about a write. For a script or a GETSET, it proves nothing.
+func (w words) effectIfEmpty() request.Effect {
+	switch w[0] {
+	case "EXEC": // a watched key has changed
+		return request.UndoesEarlier
+	case "LPOP", "RPOP", "BLPOP", "BRPOP", "LMPOP", "BLMPOP", "RPOPLPUSH", "BRPOPLPUSH", "LMOVE", "BLMOVE", "SPOP",
+		"ZPOPMIN", "ZPOPMAX", "BZPOPMIN", "BZPOPMAX", "ZMPOP", "BZMPOP", "ZADD", "XREADGROUP", "XCLAIM", "XADD",
+		"GETDEL", "GETEX", "SORT", "GEORADIUS", "GEORADIUSBYMEMBER", "JSON.SET":
+		return request.ChangesNothing
+	case "SET":
+		if !slices.ContainsFunc(w.some(3, len(w)), func(option string) bool { return strings.EqualFold(option, "GET") }) {
+			return request.ChangesNothing
+		}
+	}
+	return 0
 }
 
 func (Protocol) Meaning(status string) request.Meaning {

@@ -38,6 +38,7 @@ type parser struct {
 type call struct {
 	request.Pending
 	command string
+	ifEmpty request.Effect
 	last    bool // from now on, replies do not match requests
 }
 
@@ -99,7 +100,7 @@ func (p *parser) readRequest(s *request.Stream) error {
 	if !isCommand(w[0]) || n.present == "CLIENT REPLY" {
 		return request.ErrOpaque
 	}
-	c := call{Pending: p.ask(n), command: w[0]}
+	c := call{Pending: p.ask(n), command: w[0], ifEmpty: w.effectIfEmpty()}
 	switch c.command {
 	case "AUTH", "HELLO", "ACL", "CONFIG", "MIGRATE", "SENTINEL":
 		c.Conceals()
@@ -132,6 +133,9 @@ func (p *parser) readReply(s *request.Stream) error {
 	p.queue = p.queue[1:]
 	outcome, status := first.outcome()
 	p.hasLoaded = p.hasLoaded || showsLoaded(c.command, status)
+	if status == request.Empty {
+		c.Has(c.ifEmpty)
+	}
 	c.Returns(values)
 	c.End(outcome, status)
 	if c.last {

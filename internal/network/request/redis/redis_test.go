@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	client "github.com/gomodule/redigo/redis"
-
 	"whitewater/internal/driver/drivertest"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/parsertest"
@@ -150,13 +148,10 @@ func TestServers_Redis(t *testing.T) {
 	server, _ := drivertest.StartServer(t, "Ready to accept connections", "redis-server", "redis-server", func(port string) []string {
 		return []string{"--bind", "127.0.0.1", "--port", port, "--save", "", "--dir", t.TempDir()}
 	})
+	testEffects(t, server)
 	n := parsertest.NewNetwork()
 	address := n.Relay(t, server)
-	c, err := client.Dial("tcp", address)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
+	c := dial(t, address)
 	for _, words := range [][]any{
 		{"AUTH", "me:word"},
 		{"MULTI"},

@@ -99,12 +99,12 @@ func TestPurpose(t *testing.T) {
 		{}:                  {"SELECT FROM t", "BEGIN; SELECT FROM t"},
 		{NamesNoData: true}: {"SELECT", "SELECT now"},
 		{Prepares: true}:    {"SAVEPOINT", "ROLLBACK TO SAVEPOINT", "DEALLOCATE", "prepare WITH DELETE FROM t"},
-		{Prepares: true, LogsIn: true, Greets: true}:            {"login"},
-		{Prepares: true, Begins: true}:                          {"BEGIN"},
-		{Prepares: true, Begins: true, Aborts: true}:            {"ROLLBACK"},
-		{MayWrite: true, MayBeUncommitted: true}:                {"SELECT FROM t FOR UPDATE SKIP LOCKED", "WITH UPDATE t", "SELECT take()", "SELECT FROM take()", "EXECUTE"},
-		{MayWrite: true, Removes: true, MayBeUncommitted: true}: {"WITH DELETE FROM t", "INSERT INTO a WITH DELETE FROM t", "BEGIN; TRUNCATE t"},
-		{MayWrite: true, Commits: true}:                         {"COMMIT", "COMMIT after WITH DELETE FROM t"},
+		{Prepares: true, LogsIn: true, Greets: true}: {"login"},
+		{Prepares: true, Begins: true}:               {"BEGIN"},
+		{Prepares: true, Begins: true, Aborts: true}: {"ROLLBACK"},
+		{MayWrite: true}:                             {"SELECT FROM t FOR UPDATE SKIP LOCKED", "WITH UPDATE t", "SELECT take()", "SELECT FROM take()", "EXECUTE"},
+		{MayWrite: true, Removes: true}:              {"WITH DELETE FROM t", "INSERT INTO a WITH DELETE FROM t", "BEGIN; TRUNCATE t"},
+		{MayWrite: true, Commits: true}:              {"COMMIT", "COMMIT after WITH DELETE FROM t"},
 	} {
 		for _, name := range names {
 			if got := Purpose(name); got != want {

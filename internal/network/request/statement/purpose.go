@@ -25,7 +25,6 @@ func Purpose(name string) request.Purpose {
 		}
 	}
 	p.NamesNoData = !p.Prepares && !p.MayWrite && !strings.Contains(name, " FROM")
-	p.MayBeUncommitted = p.MayWrite && !p.Commits
 	return p
 }
 

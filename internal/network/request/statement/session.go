@@ -28,6 +28,9 @@ type Run struct {
 
 	secret       bool
 	mayOverwrite bool
+	changes      []change // of each statement
+	results      int      // see NoteResult
+	hidden       string   // the first of its statements
 }
 
 // Show tells a request the values with which it runs.
@@ -37,6 +40,9 @@ func (r Run) Show(to request.Pending, values []byte) {
 	}
 	if r.mayOverwrite {
 		to.Has(request.MayOverwrite)
+	}
+	if r.hidden != "" {
+		to.AlsoWrites(r.hidden)
 	}
 	to.Carries(values)
 }
@@ -91,6 +97,7 @@ func (s *Session) Run(t Text) Run {
 	for i, p := range t.parts {
 		p = s.resolved(p)
 		parts[i] = p
+		run.noteChange(p)
 		isLast := i == len(parts)-1
 		run.secret = run.secret || p.secret
 		run.mayOverwrite = run.mayOverwrite || p.overwrites || (p.maySkip && !isLast) // only the last one has a status

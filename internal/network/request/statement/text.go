@@ -34,6 +34,8 @@ type Text struct {
 type part struct {
 	name    string
 	outline string
+	change  change
+	hidden  string // see [request.Pending.AlsoWrites]
 
 	handle   string // the prepared statement that it is about; "" after DEALLOCATE: all
 	prepares *part
@@ -129,6 +131,7 @@ func (d Dialect) readPart(all tokens) part {
 	case p.name == begin, p.name == "SET", p.name == "RESET":
 		p.isolation, p.isDefault = isolationOf(all)
 	}
+	d.classify(&p, all)
 	return p
 }
 
@@ -164,12 +167,14 @@ func (d Dialect) prepared(all tokens) *part {
 	inner := part{name: Unknown}
 	if at := all.index("AS"); d == PostgreSQL && at >= 0 && at+1 < len(all) {
 		inner = outlined(all[at+1:])
+		d.classify(&inner, all[at+1:])
 	}
 	if last := all[len(all)-1]; d == MySQL && len(all) == 4 && last.text == literal {
 		quote := last.source[:1]
 		text := strings.NewReplacer(quote+quote, quote, `\`+quote, quote, `\\`, `\`, `\n`, " ").Replace(strings.TrimSuffix(last.source[1:], quote))
 		for first := range d.statements(text) {
 			inner = outlined(first)
+			d.classify(&inner, first)
 			break
 		}
 	}

@@ -25,6 +25,7 @@ type Rule struct {
 	Name      string        // {} stands for a word, and * for any text; "": any name
 	Narrow    bool          // {} stands for no word that was seen there before, once a request has had a value there
 	Call      string        // the name of the client's request that causes it, with the same wildcards; "": any
+	Writes    []string      // all writes of its transaction, with the same wildcards; empty: any, or none
 	AtOnce    bool          // another rule may hit its caller right after it
 	New       bool          // no such request was seen before the trap was armed
 	Finds     string        // Nothing, Something, or "" for both
@@ -40,12 +41,19 @@ type Rule struct {
 type armed struct {
 	Rule
 	name, call *regexp.Regexp
+	writes     []*regexp.Regexp
 	matches    int
 	strike     *Strike
 	struck     string // the name of its request
 }
 
-func arm(r Rule) *armed { return &armed{Rule: r, name: patternOf(r.Name), call: patternOf(r.Call)} }
+func arm(r Rule) *armed {
+	a := &armed{Rule: r, name: patternOf(r.Name), call: patternOf(r.Call)}
+	for _, name := range r.Writes {
+		a.writes = append(a.writes, patternOf(name))
+	}
+	return a
+}
 
 func patternOf(name string) *regexp.Regexp {
 	pattern := strings.NewReplacer(`\*`, `.*`, regexp.QuoteMeta(request.Value), `[^/: ]*`).Replace(regexp.QuoteMeta(cmp.Or(name, "*")))
@@ -63,7 +71,23 @@ func (r *armed) fits(m request.Moment) bool {
 	if r.Finds != "" && (r.Finds == Nothing) != m.Empty {
 		return false
 	}
-	return r.names(m) && (!r.Then.Answers() || r.accepts(m.Answer(r.Then)))
+	return r.names(m) && r.fitsWrites(m) && (!r.Then.Answers() || r.accepts(m.Answer(r.Then)))
+}
+
+// fitsWrites reports whether the request's transaction has each write of the rule, and no other.
+func (r *armed) fitsWrites(m request.Moment) bool {
+	if len(r.writes) == 0 {
+		return true
+	}
+	all := m.Writes.All()
+	others := slices.Clone(all)
+	for _, write := range r.writes {
+		if !slices.ContainsFunc(all, write.MatchString) {
+			return false
+		}
+		others = slices.DeleteFunc(others, write.MatchString)
+	}
+	return len(others) == 0
 }
 
 func (r *armed) accepts(answer request.Refusal) bool {

@@ -30,6 +30,7 @@ type call struct {
 	givenUp              bool   // see Watcher.GivenUp
 	lastMoment           int    // its index among those of its segment
 	cut                  cut
+	step                 request.Step
 }
 
 // Ask implements [request.Asker].
@@ -57,6 +58,7 @@ func (c *connection) Tell(name string, values []byte) request.Pending {
 	one := c.newCall(name)
 	one.Lone = true
 	one.Carries(values)
+	c.transactions.Answer(one.step, &one.Record)
 	c.told = append(c.told, one)
 	c.usage.note(one)
 	one.offer()
@@ -72,6 +74,7 @@ func (c *connection) Deliver(name, status string, values []byte) {
 	if status != "" {
 		one.Outcome = request.Error
 	}
+	c.transactions.Answer(one.step, &one.Record)
 	one.Returns(values)
 	one.noteMessage()
 	one.Begin()
@@ -84,6 +87,7 @@ func (c *connection) newCall(name string) *call {
 	one.Connection = c.number
 	one.Sent = c.watcher.now()
 	one.Content = &one.Record.Content
+	one.step = c.transactions.Ask(one.Name, c.purposeOf(one.Kind), len(c.open) > 0)
 	c.watcher.pending++
 	c.watcher.paced = min(max(c.watcher.paced, one.Sent)+interval, one.Sent+(maxBurst+maxRate)*interval)
 	return one
@@ -104,7 +108,7 @@ func (c *connection) noteWait(one *call) {
 
 // relate lets the end of a transaction carry the identifiers of its statements.
 func (c *connection) relate(one *call) {
-	purpose := c.purposeOf(one.Kind)
+	purpose := one.step.Purpose
 	if purpose.Commits {
 		one.Include(&c.transaction)
 	}
@@ -117,7 +121,7 @@ func (c *connection) relate(one *call) {
 func (c *connection) purposeOf(k request.Kind) request.Purpose {
 	const most = 64
 	if k.Protocol == request.TCP {
-		return request.Purpose{}
+		return request.Purpose{MayWrite: true}
 	}
 	purpose, known := c.purposes[k.Name]
 	if known {
@@ -134,6 +138,16 @@ func (c *connection) purposeOf(k request.Kind) request.Purpose {
 func (one *call) Carries(values []byte) {
 	one.Content.Carries(values)
 	one.on.transaction.Include(one.Content)
+}
+
+func (one *call) AlsoWrites(name string) { one.step.Hidden = shortened(name) }
+
+// writes returns those of the call's present moment.
+func (one *call) writes() request.Names {
+	if one.Outcome == request.OK && one.ChangeFor(one.step.Purpose) == request.Unchanged {
+		return ""
+	}
+	return one.step.Writes()
 }
 
 // Keeps ignores the requests between services, which the harness never repeats.
@@ -179,6 +193,8 @@ func (one *call) Rename(name string) {
 	one.firstName = one.Name
 	one.formerly = append(one.formerly, one.Name)
 	one.Name = shortened(name)
+	one.step.Name = one.Name
+	one.step.Purpose = one.on.purposeOf(one.Kind)
 	w := one.on.watcher
 	m := one.moment()
 	first := slices.IndexFunc(w.moments, func(other request.Moment) bool { return other.Answerer == m.Answerer })
@@ -265,6 +281,9 @@ func (one *call) End(outcome request.Outcome, status string) {
 	if outcome != request.OK && outcome != request.Error {
 		one.report()
 		return
+	}
+	if !one.IsTurn() { // no commit can be seen any more
+		c.transactions.Answer(one.step, &one.Record)
 	}
 	one.noteMessage()
 	one.Begin()

@@ -13,7 +13,7 @@ const mostServed = 64
 // serving has, for each machine, the requests that it may still be working on for a client.
 type serving map[string][]*call
 
-// attribute says for each moment of a segment which request of a client has caused it.
+// attribute says for each moment of a segment which request of a client has caused it, and what its transaction writes.
 func (s serving) attribute(moments []request.Moment) {
 	for i := range moments {
 		m := &moments[i]
@@ -22,6 +22,7 @@ func (s serving) attribute(moments []request.Moment) {
 			s.add(one)
 		}
 		m.Call = one.Call
+		m.Writes = one.writes()
 		if one.origin != nil {
 			m.CallName = one.origin.Name
 		}

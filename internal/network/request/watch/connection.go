@@ -31,10 +31,11 @@ type connection struct {
 	connecting *call          // until the caller has the callee's first answer
 	turn       *call          // the open one
 
-	usage       usage
-	lastAsked   int64
-	transaction request.Content // of the requests since one began
-	purposes    map[string]request.Purpose
+	usage        usage
+	lastAsked    int64
+	transaction  request.Content // of the requests since one began
+	transactions request.Transactions
+	purposes     map[string]request.Purpose
 }
 
 func (c *connection) fromCaller(s Segment) {

@@ -131,13 +131,16 @@ func (d *Driver) isWorthAStart(waiting []*task, terms Terms) bool {
 	return work > time.Duration(len(lasting))*terms.Start
 }
 
+func (d *Driver) roundSize() int {
+	if d.hasOneRound {
+		return longRoundSize
+	}
+	return roundSize
+}
+
 // fits reports whether a task can be added to a round.
 func (d *Driver) fits(round []*task, t *task) bool {
-	size := roundSize
-	if d.hasOneRound {
-		size = longRoundSize
-	}
-	return len(round) < size && !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
+	return len(round) < d.roundSize() && !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
 }
 
 // busyBefore counts the older copies whose present faults keep a processor busy; all for nil.
@@ -172,7 +175,7 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	if at < 0 && d.busyBefore(c) <= d.o.BusyCopies {
 		at = slices.IndexFunc(all, fits)
 		skipsUrgent := at > slices.IndexFunc(all, func(t *task) bool { return !t.needsNewSystem() })
-		if skipsUrgent && len(round) > roundSize/2 { // a restart waits for the beginning of a round
+		if skipsUrgent && len(round) > d.roundSize()/2 { // a restart waits for the beginning of a round
 			return nil
 		}
 	}

@@ -42,6 +42,7 @@ type Copy struct {
 	isOfPart   bool // its round has suspects, and gets nothing else
 	isChecking bool
 	isRetiring bool // this round is its last
+	hadNewBug  bool // a test has got a wrong result that the user does not know
 }
 
 // try is a task on a copy.
@@ -225,6 +226,7 @@ func (c *Copy) readAttempts(look Look) {
 		if c.d.hasFailed(one) && !c.isAlone {
 			one.isHandedOn = true
 			c.d.suspectWrong(one, look.Faults)
+			c.hadNewBug = c.hadNewBug || t.wrong == nil || !c.d.o.IsKnown(*t.wrong) // nil: it has joined a finding
 		}
 	}
 }

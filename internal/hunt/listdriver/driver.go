@@ -157,19 +157,16 @@ func (d *Driver) Close() error {
 	for t := range d.openTasks() {
 		if t.wrong != nil {
 			text := t.wrong.Summary + "; no time was left to confirm that on a new system"
-			t.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: text, InDoubt: t.isDoubted, IsPartial: true})
-			t.entry.Outcome = t.outcome
+			t.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: text, InDoubt: t.isDoubted, IsPartial: true, Sightings: t.wrong.Sightings})
 		}
 	}
 	d.update()
 	for _, e := range d.entries {
 		e.wasTried = false
-		at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt })
-		if at < 0 {
-			at = slices.IndexFunc(e.tasks, func(t *task) bool { return t.Standing == checklist.Warned })
-		}
-		if at >= 0 && e.isOpen() && !d.o.OnlyList { // a hunt passes without the other sites
-			e.Outcome = e.tasks[at].outcome
+		o := e.outcomeSoFar()
+		isWorthKeeping := o.IsPartial || (o.Standing != checklist.Untried && !d.o.OnlyList) // a hunt passes without the other sites
+		if e.isOpen() && isWorthKeeping {
+			e.Outcome = o
 			e.IsPartial = true
 		}
 	}

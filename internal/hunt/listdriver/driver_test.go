@@ -306,3 +306,14 @@ func BenchmarkDriver(b *testing.B) {
 		})
 	}
 }
+
+func TestDriver_KeepsADoubtUntilItsFaultIsTriedAgain(t *testing.T) {
+	doubt := checklist.Outcome{Standing: checklist.Unjudged, InDoubt: true, IsPartial: true}
+	d := New(optionsOf(t), []checklist.Entry{{Item: lostAt(0), Outcome: doubt}})
+	if d.IsDone() {
+		t.Error("the fault is not tried again")
+	}
+	if err := d.Close(); err != nil || !d.Entries()[0].InDoubt {
+		t.Errorf("after a call without time: %+v, %v", d.Entries()[0].Outcome, err)
+	}
+}

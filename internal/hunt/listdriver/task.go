@@ -24,6 +24,7 @@ type entry struct {
 	checklist.Entry
 	tasks    []*task
 	wasTried bool
+	partial  checklist.Outcome // of an earlier call; it stands until the item has another
 }
 
 // task is an item at one occurrence of one site. An item that is no attempt has a single task.
@@ -47,6 +48,9 @@ type task struct {
 // recall returns an entry with the tasks that it has had, and those that are still open.
 func recall(stored checklist.Entry) *entry {
 	e := &entry{Entry: stored}
+	if e.IsPartial {
+		e.partial = e.Outcome
+	}
 	if e.IsPartial || (e.Standing == checklist.Unjudged && !e.InDoubt) {
 		e.Outcome = checklist.Outcome{}
 	}
@@ -125,6 +129,24 @@ func (e *entry) conclude() bool {
 		e.Sightings = append(e.Sightings, t.outcome.Sightings...)
 	}
 	return true
+}
+
+// outcomeSoFar returns the gravest doubt or warning of an item that is still open; an empty outcome if it has none.
+func (e *entry) outcomeSoFar() checklist.Outcome {
+	all := []checklist.Outcome{e.partial}
+	for _, t := range e.tasks {
+		all = append(all, t.outcome)
+	}
+	for _, counts := range []func(checklist.Outcome) bool{
+		func(o checklist.Outcome) bool { return o.InDoubt },
+		func(o checklist.Outcome) bool { return o.IsPartial },
+		func(o checklist.Outcome) bool { return o.Standing == checklist.Warned },
+	} {
+		if at := slices.IndexFunc(all, counts); at >= 0 {
+			return all[at]
+		}
+	}
+	return checklist.Outcome{}
 }
 
 // openTasks visits those that lack an outcome, the most urgent first.

@@ -81,8 +81,7 @@ func (r *round) concludePassed() (err error) {
 
 // repeatsWrongResult reports whether a warning is about data on a copy where a test has already found wrong data.
 func (r *round) repeatsWrongResult(w runfolder.Warning) bool {
-	isWrong := func(a attempt.Judged) bool { return a.Outcome == attempt.Wrong }
-	return w.Check == writes.NameLost && slices.ContainsFunc(r.Attempts, isWrong)
+	return w.Check == writes.NameLost && r.hadNewBug
 }
 
 // attribute returns the warning of each try that has one, and the warnings whose fault is not known.

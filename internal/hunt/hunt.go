@@ -30,6 +30,7 @@ type Options struct {
 	Folder   *huntfolder.Folder
 	Drawer   draw.Drawer
 	Strategy Strategy
+	Named    []string // the kinds of faults that the user has asked for
 
 	For       time.Duration // of search, including that of earlier calls; no run begins that would outlast it by much
 	ShrinkFor time.Duration // for all that follows one finding: see allowance.go

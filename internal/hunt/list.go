@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/hunt/blindspot"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/listdriver"
@@ -111,7 +112,7 @@ func (h *Hunt) isNarrowing() bool {
 }
 
 // makeList lists the faults after the calm beginning of a run. The caller holds mu.
-func (h *Hunt) makeList(source checklist.Source) error {
+func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set) error {
 	l := h.list
 	items, rare := checklist.List(source)
 	var own []checklist.Item
@@ -125,12 +126,19 @@ func (h *Hunt) makeList(source checklist.Source) error {
 	l.driver = h.newDriver(nil)
 	l.driver.Add(own...)
 	l.stored.Rare = rare
+	l.stored.Unseen = unseen
+	if h.o.OnlyList { // a hunt goes on with all kinds
+		l.stored.Unseen = blindspot.Union(unseen, blindspot.OfFaults(h.o.Named, items))
+	}
 	l.stored.Pass = h.knowledge.suiteTime.Seconds()
 	h.owesRun = len(own) == 0 && !h.o.OnlyList
 	if h.o.Listed != nil && len(own) > 0 {
 		var p Progress
 		h.showList(&p)
-		h.o.Listed(Listed{Faults: len(own), Start: l.stored.Start, Suite: h.knowledge.suiteTime, Length: p.ListedRest})
+		list := l.stored
+		list.Entries = l.driver.Entries()
+		spots := list.NotCovered(h.o.Folder.Manifest)
+		h.o.Listed(Listed{Faults: len(own), Start: l.stored.Start, Suite: h.knowledge.suiteTime, Length: p.ListedRest, NotCovered: spots})
 	}
 	return h.saveList()
 }
@@ -141,6 +149,8 @@ type Listed struct {
 	Start  time.Duration // of the system
 	Suite  time.Duration // one pass; 0: there is none
 	Length time.Duration // an estimate for the whole list
+
+	NotCovered []blindspot.Spot
 }
 
 // isOwn reports whether an item belongs to this shard.

@@ -184,7 +184,8 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 	terms := h.terms()
 	terms.IsLate = h.elapsed() >= h.o.For
 	if r.copy == nil {
-		r.err = h.makeList(look.Source)
+		unseen, err := h.blindSpots(folder, look.Source)
+		r.err = errors.Join(err, h.makeList(look.Source, unseen))
 		r.copy = h.list.driver.Adopt(r.plan)
 		terms.IsLate = false // a run without any fault would prove nothing
 	} else if !mayGoOn || terms.IsLate { // suspects then need a run that their allowance ends

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"whitewater/internal/hunt/blindspot"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -18,13 +19,7 @@ func (h *Hunt) survey(folder *runfolder.Folder, commands runfolder.Commands) (ch
 	drawer := h.o.Drawer // another run may take the disk faults out
 	h.mu.Unlock()
 	sys := drawer.System
-	services := map[string]string{}
-	s := checklist.NewSurvey(func(node string) string {
-		if _, known := services[node]; !known {
-			services[node] = stage.ServiceOf(sys, node)
-		}
-		return services[node]
-	})
+	s := checklist.NewSurvey(servicesOf(sys))
 	s.FollowCalls(baselineOf(sys, commands))
 	requestsErr := folder.EachRequest(s.Add)
 	s.End()
@@ -44,6 +39,27 @@ func (h *Hunt) survey(folder *runfolder.Folder, commands runfolder.Commands) (ch
 		}
 	}
 	return source, errors.Join(requestsErr, reachedErr)
+}
+
+// servicesOf returns a fast [stage.ServiceOf].
+func servicesOf(sys *system.System) func(node string) string {
+	services := map[string]string{}
+	return func(node string) string {
+		if _, known := services[node]; !known {
+			services[node] = stage.ServiceOf(sys, node)
+		}
+		return services[node]
+	}
+}
+
+// blindSpots reads those of the run from which the list is made.
+func (h *Hunt) blindSpots(folder *runfolder.Folder, source checklist.Source) (blindspot.Set, error) {
+	traffic := blindspot.NewTraffic(servicesOf(h.system))
+	requestsErr := folder.EachRequest(traffic.Add)
+	commands, commandsErr := folder.Commands()
+	all := blindspot.Union(traffic.Set(h.system.Roles, source.Completed), blindspot.OfTests(commands))
+	all.Add(blindspot.ChangingCall, source.Survey.ChangingCalls()...)
+	return all, errors.Join(requestsErr, commandsErr)
 }
 
 // baselineOf returns the runs of the suite that show the sites; none if other load runs beside it. The first may only fill caches.

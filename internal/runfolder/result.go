@@ -59,7 +59,14 @@ type Result struct {
 	ElectionsWon int `json:"elections_won,omitempty"`
 	// ExpectsFailure says that the scenario has expect_fail.
 	ExpectsFailure bool `json:"expects_failure,omitempty"`
+	// Gaps are the blind spots of a checklist; set by the caller.
+	Gaps []Gap `json:"-"`
 }
+
+// Gap is something that was not tested.
+type Gap struct{ Name, Text string }
+
+func (g Gap) String() string { return g.Name + ": " + g.Text }
 
 // Name returns the arguments for "harness run": the scenario's name in the catalogue, or its file, and the settings.
 func (r Result) Name() string {

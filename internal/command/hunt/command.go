@@ -50,6 +50,7 @@ func (f *Command) options() (hunt.Options, error) {
 		return o, shell.Usage("--faults: %w", err)
 	}
 	o.Drawer.Asked = draw.Asked(f.Faults)
+	o.Named = draw.Named(f.Faults)
 	if o.Stop, err = f.readDeadline(); err != nil {
 		return o, err
 	}

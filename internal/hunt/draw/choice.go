@@ -97,10 +97,20 @@ func Choose(names []string) (without []string, err error) {
 	return without, nil
 }
 
+// Named returns those of the names of [Choose] that exclude nothing, without their signs.
+func Named(names []string) (named []string) {
+	for _, text := range names {
+		if name, sign := cutSign(text); sign != "-" {
+			named = append(named, name)
+		}
+	}
+	return named
+}
+
 // Asked turns the names of [Choose] into [Drawer.Asked].
 func Asked(names []string) (asked []request.Action) {
-	for _, text := range names {
-		if name, sign := cutSign(text); sign != "-" && isAction(name) {
+	for _, name := range Named(names) {
+		if isAction(name) {
 			asked = append(asked, request.Action(name))
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/check"
+	"whitewater/internal/hunt/blindspot"
 	"whitewater/internal/hunt/checklist"
 )
 
@@ -17,6 +19,8 @@ const checklistFile = "checklist.json"
 type Checklist struct {
 	Entries []checklist.Entry `json:"entries"`        // of this shard
 	Rare    []string          `json:"rare,omitempty"` // the effects that the load caused too seldom to aim at them
+	// Unseen has the blind spots that follow from no other field.
+	Unseen blindspot.Set `json:"unseen,omitempty"`
 	// Pass is the seconds of one pass of the suite without faults; 0: there is no suite.
 	Pass float64 `json:"pass,omitempty"`
 	// Start is how long the system needs until the first fault, and Starts how long each service needs.
@@ -54,6 +58,16 @@ func (c *Checklist) Count(standings ...checklist.Standing) (n int) {
 // Size returns the number of faults, without those that are not applicable.
 func (c *Checklist) Size() int { return len(c.Entries) - c.Count(checklist.NotApplicable) }
 
+// NotCovered returns all blind spots.
+func (c *Checklist) NotCovered(m Manifest) []blindspot.Spot {
+	all := blindspot.Union(c.Unseen, blindspot.OfSamples(c.Entries))
+	all.Add(blindspot.Rare, c.Rare...)
+	if why := m.Unavailable[check.FaultPower]; why != "" && m.OnlyList && !slices.Contains(m.Without, check.FaultPower) {
+		all.Add(blindspot.NoPower, why)
+	}
+	return all.Spots()
+}
+
 // with returns the union of two lists, each of which may be nil. Of two outcomes of an item, the graver counts.
 func (c *Checklist) with(other *Checklist) *Checklist {
 	if c == nil || other == nil {
@@ -61,6 +75,7 @@ func (c *Checklist) with(other *Checklist) *Checklist {
 	}
 	union := &Checklist{Entries: slices.Clone(c.Entries), Rare: seen{}.add(slices.Concat(c.Rare, other.Rare))}
 	union.OfOthers = seen{}.add(slices.Concat(c.OfOthers, other.OfOthers))
+	union.Unseen = blindspot.Union(c.Unseen, other.Unseen)
 	places := c.places()
 	for _, e := range other.Entries {
 		if i, found := places[e.Name()]; !found {

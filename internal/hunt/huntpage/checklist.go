@@ -133,15 +133,12 @@ func (h *Hunt) listShare() string {
 	return fmt.Sprintf("%s of the checklist's %s tried", digits(size-h.Checklist.Count(checklist.Untried)), count(size, "fault"))
 }
 
-// gapsOfList says which faults the list lacks.
-func (h *Hunt) gapsOfList() (notes []string) {
+// notesOfList says which of its faults were not tried in full.
+func (h *Hunt) notesOfList() (notes []string) {
 	if h.Checklist == nil {
 		return nil
 	}
-	notes = h.notesOfSamples()
-	if len(h.Checklist.Rare) > 0 {
-		notes = append(notes, "the load caused these too seldom to inject a fault into them: "+firstFew(h.Checklist.Rare))
-	}
+	notes = h.notesOfLimits()
 	var idle []string
 	for _, e := range h.Checklist.Entries {
 		if e.Standing == checklist.NotApplicable && e.Subject != checklist.OfConnections {
@@ -150,9 +147,6 @@ func (h *Hunt) gapsOfList() (notes []string) {
 	}
 	if len(idle) > 0 {
 		notes = append(notes, "these faults found nothing to act on, and are not counted: "+firstFew(idle))
-	}
-	if why := h.Manifest.Unavailable[check.FaultPower]; why != "" && h.Manifest.OnlyList && !slices.Contains(h.Manifest.Without, check.FaultPower) {
-		notes = append(notes, "the list has no power loss: "+why)
 	}
 	return notes
 }

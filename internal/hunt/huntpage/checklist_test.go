@@ -50,7 +50,7 @@ func shopEntries(suffix string) (all []checklist.Entry) {
 
 	to, name, call = "db", "DELETE FROM tokens", "POST /logout"
 	add(request.Lose, 0, checklist.Survived, "", "").Skipped = 39
-	add(request.Close, 0, checklist.Survived, "", "").Attempts[0].Site.IsSample = true
+	add(request.Close, 0, checklist.Survived, "", "").Sites = []checklist.Site{{IsSample: true}}
 
 	to, name, call = "queue", "LPUSH mails", "POST /users"
 	add(request.Close, 0, checklist.Warned, "", "job 17 is lost")
@@ -94,7 +94,7 @@ func TestList_OneBugIsOneFinding(t *testing.T) {
 		"\n✗ the reply to `POST /charges` from api to pay was lost\n  call: `POST /orders`; answer: 200; effect done: twice (usually once)\n  test_total",
 		"also:   ✗", "came late", " ! api was killed", "a charge was repeated", " ↷ ", "(left out)", "found.yaml",
 		"\n! `LPUSH mails` from api to queue was lost", "job 23", "also:   ! the connection", "warnings/job/alone.yaml",
-		"\nhidden faults", `never (usually once) after "not done", "closed"`, "ticks are samples", "; 1 finding, 2 warnings; ")
+		"\nhidden faults", `never (usually once) after "not done", "closed"`, "ticks are samples", "; 1 finding, 2 warnings, 1 blind spot; ")
 	wantCounts(t, ending, map[string]int{"\n✗ ": 1, "\n! ": 1, "\nfail ": 0, "\nwarning": 1, "test_total": 1, "POST /logout": 1, "POST /gifts": 0})
 	wantInOrder(t, page, "2 warnings", "1 min 30 s", `id="failures"`, "<code>POST /charges</code> from api to pay was lost", "came late", `id="checklist"`,
 		"reply lost</summary>", "<td><code>POST /orders</code></td><td>200</td><td>twice", "POST /gifts", "none noticed",
@@ -118,7 +118,7 @@ func TestList_OtherEndings(t *testing.T) {
 			map[string]int{"\nfail ": 1, "\n✗ ": 0, "came late": 1, "done: twice": 1, "; 2 warnings": 1},
 		},
 		"without attempts": {
-			func(_ *Hunt, e *checklist.Entry) { e.Attempts = nil },
+			func(_ *Hunt, e *checklist.Entry) { e.Attempts, e.Sites = nil, nil },
 			map[string]int{"\n✗ ": 1, "call:": 0, "hidden faults": 0, "samples": 0},
 		},
 		"with a cause for each fault": {

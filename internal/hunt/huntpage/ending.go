@@ -105,6 +105,9 @@ func (h *Hunt) WriteEnding(w io.Writer) error {
 	if warnings.More > 0 {
 		add("warning", "… and "+count(warnings.More, "more warning"))
 	}
+	for _, gap := range h.gaps() {
+		add("note", gap.String())
+	}
 	if h.Verdict == check.Unknown {
 		add("unknown", h.headline())
 	}
@@ -155,7 +158,7 @@ func (h *Hunt) remarks() []string {
 	if h.Untraced != "" && h.Watched == 0 {
 		doubts = append(doubts, "no function was held: "+h.Untraced)
 	}
-	return slices.Concat(doubts, h.gapsOfList(), h.Notes)
+	return slices.Concat(doubts, h.notesOfList(), h.Notes)
 }
 
 func (e *example) lines() []string {
@@ -192,7 +195,7 @@ func (h *Hunt) seconds() float64 {
 func (h *Hunt) totals() string {
 	if h.isList() {
 		return fmt.Sprintf("%s in %s: %s; %s, %s", count(h.Checklist.Size(), "fault"), duration(h.seconds()), h.listCounts(),
-			count(len(h.Failures), "finding"), count(h.warningCount(), "warning"))
+			count(len(h.Failures), "finding"), count(h.warningCount(), "warning")+h.blindCount())
 	}
 	text := fmt.Sprintf("%s in %s of search (%s passed, %s failed, %s unknown), %s", count(h.Runs, "run"), duration(h.Seconds),
 		digits(h.Passed), digits(h.Failed), digits(h.Unknown), count(len(h.Failures), "distinct failure"))
@@ -206,7 +209,7 @@ func (h *Hunt) totals() string {
 		text += "; " + count(n, "warning")
 	}
 	if h.Checklist != nil && h.Checklist.Size() > 0 {
-		text += "; " + h.listShare()
+		text += "; " + h.listShare() + h.blindCount()
 	}
 	return text
 }
@@ -214,6 +217,12 @@ func (h *Hunt) totals() string {
 // Results returns the hunt in the form of scenarios' results: one for each distinct failure and each doubt that recurs, or else
 // one for the whole hunt. The first has the warnings. A checklist has one for each fault before those.
 func (h *Hunt) Results() []runfolder.Result {
+	all := h.verdicts()
+	all[0].Gaps = h.gaps()
+	return all
+}
+
+func (h *Hunt) verdicts() []runfolder.Result {
 	whole := runfolder.Result{
 		Scenario: "hunt " + h.name(), Verdict: h.Verdict, Summary: h.headline(), Story: h.headline() + ": " + h.totals(), Report: h.PagePath(),
 		Seed: h.Manifest.Seed, Again: h.Manifest.Again, Started: h.Manifest.Started, Seconds: h.Seconds,

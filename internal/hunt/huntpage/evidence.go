@@ -102,22 +102,8 @@ func (c listCell) Label() string {
 	return fmt.Sprintf("%s (%d of %d)", line(c.Fault), len(c.Attempts), len(c.Attempts)+c.Skipped)
 }
 
-// notesOfSamples says which ticks do not stand for every test.
-func (h *Hunt) notesOfSamples() (notes []string) {
-	var sampled []string
-	for _, c := range h.cellsWith(checklist.Survived) {
-		if slices.ContainsFunc(c.Attempts, func(a checklist.Attempt) bool { return a.Site.IsSample }) {
-			sampled = appendNew(sampled, c.Place+": "+c.Subject)
-		}
-	}
-	if len(sampled) > 0 {
-		notes = append(notes, "these ticks are samples, because the requests of parallel tests cannot be told apart "+
-			"(run the tests one at a time to try each call): "+firstFew(sampled))
-	}
-	if slices.ContainsFunc(h.cellsWith(checklist.Survived), func(c listCell) bool { return c.PerPass > 1 && !c.IsAttempt() && c.Kind != checklist.LongPause }) {
-		notes = append(notes, "the ticks are samples: each fault has hit only one of the tests that cause its request "+
-			"(to try each call, begin a new list with no other load beside the suite)")
-	}
+// notesOfLimits explains such a label, if there is one.
+func (h *Hunt) notesOfLimits() (notes []string) {
 	if at := slices.IndexFunc(h.Checklist.Entries, func(e checklist.Entry) bool { return e.Skipped > 0 }); at >= 0 {
 		label := listCell{Entry: h.Checklist.Entries[at]}.Label()
 		notes = append(notes, fmt.Sprintf("%q means that the fault was tried at only so many of the request's occurrences", label))

@@ -145,6 +145,9 @@ func (l *Line) Listed(list hunt.Listed) {
 		text += fmt.Sprintf("the suite passes in %s; ", duration(list.Suite.Seconds()))
 	}
 	l.show(text+fmt.Sprintf("up to %s to try, in about %s", count(list.Faults, "fault"), roughly(list.Length)), true)
+	for _, s := range list.NotCovered {
+		l.show(gapOf(s).String(), true)
+	}
 }
 
 // Suspected announces that one fault is being confirmed, or that the faults before a checkpoint are being halved.

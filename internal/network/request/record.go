@@ -76,6 +76,8 @@ type Record struct {
 	// Replied is then the time from which the callee is known to have had it.
 	Lone bool `json:"lone,omitempty"`
 
+	Encrypted bool `json:"encrypted,omitempty"` // it is a turn under TLS
+
 	// Behind is how long the caller had waited in silence for an earlier reply on this connection, if that was long.
 	Behind time.Duration `json:"behind,omitempty"`
 	Marks  []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content

@@ -82,7 +82,11 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 	if counts[check.Unknown] > 0 {
 		text.WriteString("### Unknown\n\n" + head + rows[check.Unknown].String() + "\n")
 	}
-	if lines := WarningLines(results...); len(lines) > 0 {
+	lines := WarningLines(results...)
+	for _, gap := range gapsOf(results) {
+		lines = append(lines, gap.String())
+	}
+	if len(lines) > 0 {
 		for _, line := range lines {
 			text.WriteString("- " + markdown(line) + "\n")
 		}

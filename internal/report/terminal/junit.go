@@ -21,6 +21,7 @@ type (
 		Tests    int       `xml:"tests,attr"`
 		Failures int       `xml:"failures,attr"`
 		Errors   int       `xml:"errors,attr"`
+		Skipped  int       `xml:"skipped,attr,omitempty"`
 		Time     string    `xml:"time,attr"`
 		Stamp    string    `xml:"timestamp,attr,omitempty"`
 		Cases    []xmlCase `xml:"testcase"`
@@ -31,11 +32,12 @@ type (
 		Time    string     `xml:"time,attr"`
 		Failure *xmlDetail `xml:"failure"`
 		Error   *xmlDetail `xml:"error"`
+		Skipped *xmlDetail `xml:"skipped"`
 		Output  string     `xml:"system-out,omitempty"`
 	}
 	xmlDetail struct {
 		Message string `xml:"message,attr"`
-		Type    string `xml:"type,attr"`
+		Type    string `xml:"type,attr,omitempty"`
 		Text    string `xml:",chardata"`
 	}
 )
@@ -62,6 +64,7 @@ func WriteJUnit(w io.Writer, results []runfolder.Result) error {
 		}
 		suite.Cases = append(suite.Cases, c)
 	}
+	suite.addGaps(results)
 	suite.Time = fmt.Sprintf("%.3f", seconds)
 	if len(results) > 0 {
 		suite.Stamp = results[0].Started.UTC().Format("2006-01-02T15:04:05")
@@ -76,6 +79,22 @@ func WriteJUnit(w io.Writer, results []runfolder.Result) error {
 	}
 	_, err := io.WriteString(w, "\n")
 	return err
+}
+
+// addGaps adds a skipped test for each.
+func (s *xmlSuite) addGaps(results []runfolder.Result) {
+	for _, gap := range gapsOf(results) {
+		s.Cases = append(s.Cases, xmlCase{Name: gap.Name, Class: "whitewater.scenario", Time: "0", Skipped: &xmlDetail{Message: xmlText(gap.Text)}})
+		s.Tests++
+		s.Skipped++
+	}
+}
+
+func gapsOf(results []runfolder.Result) (all []runfolder.Gap) {
+	for _, r := range results {
+		all = append(all, r.Gaps...)
+	}
+	return all
 }
 
 // xmlText removes the characters that XML 1.0 forbids even when they are escaped: most control characters, surrogates, U+FFFE and

@@ -22,12 +22,16 @@ func runPart(args []string) error {
 	switch {
 	case len(args) == 1 && args[0] == "pay":
 		return http.ListenAndServe(":5000", newProvider())
+	case len(args) == 1 && args[0] == "vault":
+		return serveVault()
+	case len(args) == 1 && args[0] == "worker":
+		return pollVault()
 	case len(args) == 2 && args[0] == "api":
 		return http.ListenAndServe(":8080", newAPI(args[1]))
 	case len(args) == 2 && args[0] == "suite":
 		return runSuite(args[1])
 	}
-	return fmt.Errorf("got %q, want pay, api FOLDER or suite NAME", args)
+	return fmt.Errorf("got %q, want pay, vault, worker, api FOLDER or suite NAME", args)
 }
 
 // peer is a server, as one of its clients sees it.

@@ -46,6 +46,7 @@ func (c *connection) takeFromTLSClient(contents tls.Contents, size int) {
 	t := c.tls
 	if contents.Handshake > 0 {
 		t.step = c.addTo(t.step, size-contents.Data)
+		t.step.Encrypted = true
 	}
 	if contents.Finishes && t.formerly == nil {
 		t.formerly = []string{request.Turn(size)}
@@ -56,6 +57,7 @@ func (c *connection) takeFromTLSClient(contents tls.Contents, size int) {
 	if contents.Data > 0 {
 		c.acceptDoubtfulReply()
 		c.turn = c.addTo(c.turn, contents.Data, t.formerly...)
+		c.turn.Encrypted = true
 		t.formerly = nil
 	}
 }

@@ -1,0 +1,29 @@
+package blindspot
+
+import (
+	"fmt"
+
+	"whitewater/internal/runfolder"
+)
+
+// OfTests returns what the suite has left out in its last run before the faults.
+func OfTests(commands runfolder.Commands) Set {
+	var last runfolder.Execution
+	for _, x := range commands.Executions {
+		if x.Suite && x.Kind == runfolder.First {
+			last = x
+		}
+	}
+	s := Set{}
+	s.Add(Failing, last.Seen.Ignored...)
+	s.Add(UnreadReport, last.Seen.Unread...)
+	switch names, count := last.Seen.Skipped, last.Seen.SkippedCount; {
+	case count == len(names):
+		s.Add(Skipped, names...)
+	case len(names) == 0:
+		s.Add(Skipped, fmt.Sprint(count, " in all"))
+	default:
+		s.Add(Skipped, fmt.Sprintf("%s and %d more", names[0], count-1))
+	}
+	return s
+}

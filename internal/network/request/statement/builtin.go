@@ -24,12 +24,19 @@ const (
 		" curdate curtime sysdate utc_date localtimestamp adddate subdate addtime datediff timediff timestampadd timestampdiff time_to_sec" +
 		" sec_to_time from_unixtime str_to_date convert_tz make_date make_interval time_bucket daterange tsrange tstzrange int4range int8range" +
 		" setweight ts_rank ts_rank_cd ts_headline similarity word_similarity levenshtein unaccent point" +
+		" date_add date_sub date_subtract date_bin date_format date_part date_trunc to_char to_date to_number to_timestamp to_days to_seconds" +
+		" to_json to_jsonb to_tsvector to_tsquery to_hex to_ascii to_base64 to_regclass to_regtype to_regproc to_regnamespace to_regrole" +
+		" current_date current_time current_timestamp current_user current_role current_database current_schema current_schemas current_setting" +
+		" clock_timestamp statement_timestamp transaction_timestamp make_timestamp unix_timestamp utc_timestamp pg_last_xact_replay_timestamp" +
 		" format_type col_description obj_description pg_typeof pg_size_pretty pg_encoding_to_char "
 )
 
 // families matches further functions of the servers and of PostGIS.
 var families = regexp.MustCompile(`^((jsonb?|array|regexp|st)_\w+|stddev|(stddev|var)_(pop|samp)|\w+to_tsquery|has_\w+_privilege|` +
 	`pg_\w+_(is_visible|size|lsn)|information_schema\.\w+)$`)
+
+// ambiguous matches the part of `harmless` that also fits the functions of applications, such as to_archive and touch_timestamp.
+var ambiguous = regexp.MustCompile(`^(date|to|current)_|_timestamp$`)
 
 // unknownFunction returns the first function in a statement that is not known to change nothing; "" if there is none.
 func unknownFunction(all tokens) string {
@@ -48,7 +55,8 @@ func unknownFunction(all tokens) string {
 func isBuiltIn(function string) bool {
 	name := strings.TrimPrefix(strings.ToLower(function), "pg_catalog.")
 	word := " " + name + " "
-	return strings.Contains(keywords, word) || strings.Contains(builtIn, word) || harmless.MatchString(name) || families.MatchString(name)
+	isHarmless := harmless.MatchString(name) && !ambiguous.MatchString(name)
+	return strings.Contains(keywords, word) || strings.Contains(builtIn, word) || isHarmless || families.MatchString(name)
 }
 
 // isCall takes a name before a parenthesis. It is false for a type with its size, and for a table or an alias with its columns.

@@ -23,6 +23,13 @@ func turn(isEncrypted bool) request.Record {
 	return r
 }
 
+func command(name string) request.Record {
+	r := post("api", "db", 2)
+	r.Protocol = request.Keyed
+	r.Name = name
+	return r
+}
+
 func TestTraffic(t *testing.T) {
 	migration := post("api", "db", 0)
 	migration.Phase = request.Starting
@@ -36,7 +43,10 @@ func TestTraffic(t *testing.T) {
 		"a Unix socket":           {nil, Set{Uncalled: {"db"}}},
 		"only a migration":        {[]request.Record{migration}, Set{Uncalled: {"db"}}},
 		"a worker":                {[]request.Record{post("db", "api", 50)}, Set{}},
-		"it acts only for a test": {[]request.Record{post("db", "api", 2)}, Set{Uncalled: {"db"}}},
+		"it acts only for a test": {[]request.Record{post("db", "api", 1)}, Set{Uncalled: {"db"}}},
+		"its pop outlasts a call": {[]request.Record{post("db", "api", 9)}, Set{}},
+		"only a ping":             {[]request.Record{command("PING")}, Set{Uncalled: {"db"}}},
+		"a subscription":          {[]request.Record{command("SUBSCRIBE news"), turn(false)}, Set{Subscribed: {"api → db:80"}}},
 	} {
 		traffic := NewTraffic(func(node string) string { return node })
 		for _, r := range append(c.more, post("clients", "api", 1)) {

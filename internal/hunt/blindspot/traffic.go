@@ -3,6 +3,7 @@ package blindspot
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
@@ -16,7 +17,7 @@ const (
 	mostOfService = 200
 )
 
-// span is the time in which a request of the tests was open.
+// span is the time in which a request was open.
 type span struct{ from, to int64 }
 
 // Traffic finds the blind spots in the requests of a run without faults.
@@ -25,42 +26,59 @@ type Traffic struct {
 
 	unread    map[string]bool // the links whose requests cannot be read, and whether they have TLS
 	isReached map[string]bool // the services that have got a request or a delivery since their start
-	sent      map[string][]int64
+	sent      map[string][]span
 	calls     []span
+
+	hasSubscribed map[int]bool // by the number of the connection
+	subscriptions Set
 }
 
 // NewTraffic takes a function that gives the service of a node.
 func NewTraffic(serviceOf func(node string) string) *Traffic {
-	return &Traffic{serviceOf: serviceOf, unread: map[string]bool{}, isReached: map[string]bool{}, sent: map[string][]int64{}}
+	return &Traffic{
+		serviceOf: serviceOf, unread: map[string]bool{}, isReached: map[string]bool{}, sent: map[string][]span{},
+		hasSubscribed: map[int]bool{}, subscriptions: Set{},
+	}
 }
 
-// Add takes the requests in any order.
+// Add takes the requests in the order in which they have ended.
 func (t *Traffic) Add(r request.Record) {
 	if r.Name == request.Connect || r.Phase == request.Checking {
 		return
 	}
 	from, to := t.serviceOf(r.From), t.serviceOf(r.To)
-	if r.IsTurn() && (r.Encrypted || r.Phase != request.Starting) { // a probe for readiness may send anything
-		link := fmt.Sprintf("%s → %s:%d", from, to, r.Port)
-		t.unread[link] = t.unread[link] || r.Encrypted
-	}
+	t.noteUnread(fmt.Sprintf("%s → %s:%d", from, to, r.Port), r)
 	if r.Phase == request.Starting {
 		return
 	}
-	t.isReached[to] = true
-	switch purpose := protocols.Purpose(r.Kind); {
+	purpose := protocols.Purpose(r.Kind)
+	t.isReached[to] = t.isReached[to] || !purpose.Prepares // a pool logs in and pings without any test
+	switch {
 	case from == selector.Clients && len(t.calls) < mostCalls:
 		t.calls = append(t.calls, span{r.Sent, r.Ended})
 	case purpose.ByServer:
 		t.isReached[from] = true
 	case !purpose.Prepares && len(t.sent[from]) < mostOfService:
-		t.sent[from] = append(t.sent[from], r.Sent)
+		t.sent[from] = append(t.sent[from], span{r.Sent, r.Ended})
+	}
+}
+
+func (t *Traffic) noteUnread(link string, r request.Record) {
+	command, _, _ := strings.Cut(r.Name, " ")
+	switch {
+	case r.Protocol == request.Keyed && strings.HasSuffix(command, "SUBSCRIBE"):
+		t.hasSubscribed[r.Connection] = true
+	case !r.IsTurn():
+	case t.hasSubscribed[r.Connection]:
+		t.subscriptions.Add(Subscribed, link)
+	case r.Encrypted, r.Phase != request.Starting: // a probe for readiness may send anything
+		t.unread[link] = t.unread[link] || r.Encrypted
 	}
 }
 
 // Set returns the links and services that are not covered. "completed" has the services that have ended by themselves.
 func (t *Traffic) Set(roles []system.Role, completed []string) Set {
-	s := Set{}
+	s := Union(t.subscriptions)
 	for link, isEncrypted := range t.unread {
 		if isEncrypted {
 			s.Add(Encrypted, link)
@@ -79,8 +97,8 @@ func (t *Traffic) Set(roles []system.Role, completed []string) Set {
 
 // isWorker reports whether a service fetches its work itself. One that acts only while a test waits is called in a way that is not seen.
 func (t *Traffic) isWorker(role system.Role) bool {
-	isUnasked := func(sent int64) bool {
-		return !slices.ContainsFunc(t.calls, func(c span) bool { return c.from <= sent && sent <= c.to })
+	isUnasked := func(sent span) bool {
+		return !slices.ContainsFunc(t.calls, func(c span) bool { return c.from <= sent.from && sent.to <= c.to })
 	}
 	return len(role.Publish) == 0 && slices.ContainsFunc(t.sent[role.Name], isUnasked)
 }

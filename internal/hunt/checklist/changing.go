@@ -11,7 +11,7 @@ func (s *Survey) ChangingCalls() (names []string) {
 				runs[name] = map[int]bool{}
 			}
 			runs[name][o.run] = true
-			hasEffect[name] = hasEffect[name] || (u.effects > 0 && o.run == len(s.runs)-1)
+			hasEffect[name] = hasEffect[name] || (o.isEffect && o.run == len(s.runs)-1)
 		}
 	}
 	for name, has := range hasEffect {

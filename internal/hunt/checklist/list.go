@@ -95,8 +95,10 @@ func (l *lister) rareAt(one route) []string {
 	u := l.Survey.routes[one]
 	lostReply := one.aim(request.LoseReply)
 	lostReply.Empty = u.emptyEffects > 0
+	isAllowed := func(then request.Action) bool { return l.allowed[one.aim(then)] }
+	wouldBeTried := l.allowed[lostReply] || slices.ContainsFunc([]request.Action{request.Lose, request.Close, request.KillCaller}, isAllowed)
 	switch {
-	case u.effects == 0, u.inStart, u.isStandIn, !l.allowed[lostReply]:
+	case u.effects == 0, u.inStart, u.isStandIn, !wouldBeTried:
 		return nil
 	case !l.recurs(one, cmp.Or(u.effects-u.emptyEffects, u.effects)): // a pop needs jobs, however often it has found none
 		return []string{one.name}

@@ -72,3 +72,11 @@ func TestList_TriesAPollThatMayWriteOnce(t *testing.T) {
 	records, runs = checklisttest.SuiteRuns(2, idle, idle, idle, busy, busy)
 	wantLostReplies(t, records, runs, `SELECT FROM take(): reply lost [] at a value, 2 in ""`, `SELECT FROM take(): empty reply lost [], 1 in ""`)
 }
+
+func TestList_NamesARareEffectWithoutLostReplies(t *testing.T) {
+	records := checklisttest.Passes(1, statements("UPDATE a"))
+	_, rare := checklist.List(checklisttest.Source(checklisttest.Drawer(t, "close"), records, nil))
+	if !slices.Equal(rare, []string{"api → db: UPDATE a"}) {
+		t.Errorf("too rare: %q", rare)
+	}
+}

@@ -85,7 +85,7 @@ func (l *LAN) strike(s *trap.Strike, m request.Moment, k flow, f frame) {
 	case request.Abort:
 		l.splice(s, m.Answer(s.Then), k, f)
 	case request.LeaveDead: // the caller must know that its request has arrived, or its kernel would ask again
-		l.seize(k, broken{l})
+		l.seize(k, dead{broken{l}, k.opposite(), f.acked()})
 		l.write(k.to, k.from, f.refusal())
 		l.write(k.from, k.to, f.withoutData())
 	case request.Refuse, request.Throttle:
@@ -141,6 +141,23 @@ type broken struct{ lan *LAN }
 func (b broken) take(k flow, f frame, _ []request.Moment) bool {
 	if answer := f.refusal(); answer != nil {
 		b.lan.write(k.to, k.from, answer)
+	}
+	return true
+}
+
+// dead is a broken connection on which the caller waits. A late acknowledgement or a retransmission may still be under way, and a reset
+// for that would end the wait at once.
+type dead struct {
+	broken
+	requests flow
+	arrived  uint32 // the sequence number up to which the callee has them
+}
+
+func (d dead) take(k flow, f frame, _ []request.Moment) bool {
+	isProbe := f.span() == 0 && f.seq() == d.arrived-1
+	hasNews := int32(f.seq()+f.span()-d.arrived) > 0
+	if k != d.requests || isProbe || hasNews {
+		return d.broken.take(k, f, nil)
 	}
 	return true
 }

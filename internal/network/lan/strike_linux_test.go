@@ -163,6 +163,23 @@ func TestStrike_ADeadConnectionIsSilentUntilTheCallerSends(t *testing.T) {
 	}
 }
 
+func TestStrike_ADeadConnectionIgnoresALateAcknowledgement(t *testing.T) {
+	s := startShop(t, 1, trap.Rule{Then: request.LeaveDead})
+	c, err := s.client.Transport.(*http.Transport).DialContext(t.Context(), "", "")
+	must(t, err)
+	defer c.Close()
+	raw, err := c.(*net.TCPConn).SyscallConn()
+	must(t, err)
+	must(t, raw.Control(func(fd uintptr) { must(t, syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, syscall.TCP_QUICKACK, 0)) }))
+	io.WriteString(c, "GET / HTTP/1.1\r\nHost: shop\r\n\r\nPOST /charges HTTP/1.1\r\nHost: shop\r\n\r\n")
+	<-s.served
+	<-s.served
+	c.SetDeadline(time.Now().Add(100 * time.Millisecond)) // the first reply is acknowledged after 40 ms
+	if _, err := io.ReadAll(c); !errors.Is(err, os.ErrDeadlineExceeded) {
+		t.Error(err)
+	}
+}
+
 func TestStrike_ARefusedConnectionStopsAcceptingData(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it waits for a second")

@@ -150,6 +150,7 @@ func (h *Hunt) lookAt(folder *runfolder.Folder, withRequests bool) (look listdri
 	}
 	commands, err := folder.Commands()
 	look.ChecksWrite = slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
+	look.RanNoTest = ranNoTest(commands)
 	look.Attempts = judge.Attempts(commands)
 	look.HasAllChecks = h.system.Has(system.NoLoad) || checksEachRound(commands)
 	if withRequests && err == nil {
@@ -183,6 +184,10 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 	h.list.learnStarts(folder, r.turn.length())
 	terms := h.terms()
 	terms.IsLate = h.elapsed() >= h.o.For
+	if r.copy == nil && look.RanNoTest { // no fault could be judged
+		h.list.surveys = mostSurveys
+		return nil
+	}
 	if r.copy == nil {
 		unseen, err := h.blindSpots(folder, look.Source)
 		r.err = errors.Join(err, h.makeList(look.Source, unseen))

@@ -62,6 +62,12 @@ func (h *Hunt) blindSpots(folder *runfolder.Folder, source checklist.Source) (bl
 	return all, errors.Join(requestsErr, commandsErr)
 }
 
+func ranNoTest(commands runfolder.Commands) bool {
+	isEmpty := func(x runfolder.Execution) bool { return x.Seen.IsEmpty }
+	hasTests := func(x runfolder.Execution) bool { return x.Seen.Tests > 0 && x.Outcome == runfolder.Succeeded }
+	return slices.ContainsFunc(commands.Executions, isEmpty) && !slices.ContainsFunc(commands.Executions, hasTests)
+}
+
 // baselineOf returns the runs of the suite that show the sites; none if other load runs beside it. The first may only fill caches.
 func baselineOf(sys *system.System, commands runfolder.Commands) (runs []checklist.Span) {
 	const least, most = 2, 3

@@ -22,6 +22,8 @@ const mostSteps = 300
 type Look struct {
 	Faults   []check.Fault
 	Attempts []attempt.Judged
+	// RanNoTest means that the suite has passed, but never with a test.
+	RanNoTest bool
 
 	// These are set only after the checks of a round.
 	Result       runfolder.Result

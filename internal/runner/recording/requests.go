@@ -41,6 +41,7 @@ type Requests struct {
 	unwritten      []request.Record
 	missed         uint64
 	phase          request.Phase
+	started        int64 // when the start ended
 	ownFrom, ownTo int64 // in this time, the harness itself was the client
 	observers      []func(request.Record)
 }
@@ -131,6 +132,9 @@ func (l *Requests) setOwn(from, to int64) {
 func (l *Requests) Enter(phase request.Phase) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if l.phase == request.Starting {
+		l.started = record.Monotonic()
+	}
 	l.phase = phase
 }
 
@@ -151,6 +155,9 @@ func (l *Requests) add(one request.Record) {
 		observe(one)
 	}
 	one.Phase = l.phase
+	if one.Outcome == request.OK && one.Replied != 0 && one.Replied < l.started { // only its acknowledgement was late
+		one.Phase = request.Starting
+	}
 	if len(l.unwritten) < maxUnwritten {
 		l.unwritten = append(l.unwritten, one)
 	} else {

@@ -28,6 +28,9 @@ type Failure struct {
 	// Source is the statement that has failed, if the report shows it.
 	Source string `json:"source,omitempty"`
 
+	// Namesakes counts the earlier tests of the same name in JUnit XML.
+	Namesakes int `json:"namesakes,omitempty"`
+
 	// These are set only without a report.
 	Heading string `json:"heading,omitempty"` // the line that seems to name the test
 	Lines   string `json:"lines,omitempty"`   // a word for each line of the output that no pass has printed: see [fingerprint]
@@ -45,6 +48,14 @@ type shape struct {
 func (f Failure) withShape() Failure {
 	f.shape = &shape{f.template(), f.direction()}
 	return f
+}
+
+// uniqueName tells a test from others of the same name.
+func (f Failure) uniqueName() string {
+	if f.Namesakes == 0 {
+		return f.Test
+	}
+	return fmt.Sprintf("%s (number %d of that name)", f.Test, f.Namesakes+1)
 }
 
 func (f Failure) String() string {

@@ -94,3 +94,40 @@ func (p goPackage) afterLastResult() []string {
 func isGoFraming(line string) bool {
 	return line == "FAIL" || line == "PASS" || goPackageEnd.MatchString(line) || goTurn.MatchString(line) || goResult.MatchString(line)
 }
+
+// addQuietTests puts the failed tests in place of their packages, for "go test" without -v. A package that has ended early stays too.
+func (run *goRun) addQuietTests() {
+	var kept []goPackage
+	for _, p := range run.packages {
+		tests := p.quietTests()
+		for _, t := range tests {
+			run.add(t)
+		}
+		if len(tests) == 0 || !slices.Contains(p.lines, "FAIL") {
+			kept = append(kept, p)
+		}
+	}
+	run.packages = kept
+}
+
+// quietTests returns those that have failed. Without -v, the messages of a test follow its result, and are indented further.
+func (p goPackage) quietTests() (all []goTest) {
+	const step = 4
+	byIndent := map[int]int{} // the index of the test whose messages are indented so far
+	speaker := -1
+	for _, line := range p.lines {
+		indent := len(line) - len(strings.TrimLeft(line, " "))
+		if result := goResult.FindStringSubmatch(line); result != nil {
+			byIndent[indent+step] = len(all)
+			all = append(all, goTest{goEvent: eventOf(result)})
+			continue
+		}
+		if owner, isKnown := byIndent[indent]; isKnown && placed.MatchString(line) {
+			speaker = owner
+		}
+		if speaker >= 0 && indent > 0 {
+			all[speaker].lines = append(all[speaker].lines, line)
+		}
+	}
+	return all
+}

@@ -36,13 +36,18 @@ func decodeVerboseGoTest(lines []string) (run goRun) {
 		case result == nil:
 			said[speaker] = append(said[speaker], line)
 		default:
-			name := result[2]
-			seconds, _ := strconv.ParseFloat(result[3], 64) // 0 means unknown
-			run.add(goTest{goEvent{Action: strings.ToLower(result[1]), Test: name, Elapsed: seconds}, said[name]})
+			end := eventOf(result)
+			run.add(goTest{end, said[end.Test]})
 		}
 	}
 	slices.Reverse(run.failed)
 	return run
+}
+
+// eventOf takes a match of goResult.
+func eventOf(result []string) goEvent {
+	seconds, _ := strconv.ParseFloat(result[3], 64) // 0 means unknown
+	return goEvent{Action: strings.ToLower(result[1]), Test: result[2], Elapsed: seconds}
 }
 
 // goTestOfFailure names the test that has printed the telling line in the output of "go test -v"; "" if none has, or one that has not failed.

@@ -94,7 +94,11 @@ func attribute(element xml.StartElement, name string) string {
 	return ""
 }
 
+// failureOfTodo matches the failure of a test that Node.js expects to fail. Its group is the element in front, which says so.
+var failureOfTodo = regexp.MustCompile(`(<skipped type="todo"[^<]*)<failure\b[^<]*</failure>`)
+
 func resultsOfJUnit(reports []Report) (all results) {
+	all.named = map[string]int{}
 	for _, report := range reports {
 		if err := all.addReport(report); err != nil {
 			all.unread = append(all.unread, phrase.Cut(report.Name+": "+err.Error(), longestMessage))
@@ -126,6 +130,7 @@ func (all *results) addReport(report Report) error {
 	// The library sees only tests in a testsuite, and Node.js has some right below the root.
 	text = bytes.ReplaceAll(text, []byte("<testsuites"), []byte("<testsuite"))
 	text = bytes.ReplaceAll(text, []byte("</testsuites"), []byte("</testsuite"))
+	text = failureOfTodo.ReplaceAll(text, []byte("$1"))
 	suites, err := junit.Ingest(text)
 	if err != nil {
 		return err
@@ -146,12 +151,14 @@ func (all *results) addSuites(suites []junit.Suite, flaky map[testID]error) {
 			case hasFailed:
 				f := Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Status: comparedStatus(cause), Took: t.Duration}
 				f.Source = sourceIn(cause.Body)
+				f.Namesakes = all.named[name]
 				all.failures = append(all.failures, f)
 			case t.Status == junit.StatusSkipped:
 				all.skipped = append(all.skipped, name)
 			default:
 				all.passed++
 			}
+			all.named[name]++
 		}
 		all.addSuites(s.Suites, flaky)
 	}

@@ -20,6 +20,7 @@ type Reader struct {
 	usual       map[string]bool // of the lines of tries that have passed: their fingerprint, or else markOfValues
 	ignored     map[string]bool // by the name of a test
 	hasReported bool            // a try that has passed had a report
+	hasCounted  bool            // and tests in it
 
 	// IgnoresAll makes ExitedWell ignore each test that fails, from then on.
 	IgnoresAll bool
@@ -52,6 +53,9 @@ func (r *Reader) read(output string, reports []Report) reading {
 	if isVerbose {
 		run = decodeVerboseGoTest(lines)
 	}
+	if !run.isReported {
+		run.addQuietTests()
+	}
 	got := reading{results: resultsOfJUnit(reports), lines: lines, goTests: run.failed}
 	ofGo := r.resultsOfGo(run)
 	saysMore := !got.isReported || len(ofGo.failures) > 0 || ofGo.passed > got.passed
@@ -59,7 +63,7 @@ func (r *Reader) read(output string, reports []Report) reading {
 		ofGo.unread = got.unread
 		ofGo.wasWhole = isVerbose
 		got.results = ofGo
-		got.isAborted = len(run.failed) == 0 || (isVerbose && slices.ContainsFunc(lines, goAbort.MatchString))
+		got.isAborted = !run.isReported || len(run.failed) == 0 || (isVerbose && slices.ContainsFunc(lines, goAbort.MatchString))
 	}
 	got.addReruns(lines)
 	return got
@@ -71,11 +75,13 @@ func (r *Reader) ExitedWell(try Try, output string, reports []Report) Try {
 	got.isReported = got.isReported || r.hasReported // a runner that crashes behind a pipe only leaves its report out
 	if r.IgnoresAll {
 		for _, f := range got.failures {
-			r.Ignore(f.Test)
+			r.Ignore(f.uniqueName())
 		}
 	}
 	try = got.without(r.ignored).addTo(try)
 	if !try.HasFailed() {
+		try.IsEmpty = try.IsEmpty || (r.hasCounted && try.Tests == 0) // also if the crash has left half a report
+		r.hasCounted = r.hasCounted || try.Tests > 0
 		r.hasReported = got.isReported
 		r.learnUsual(got)
 	}

@@ -16,6 +16,7 @@ type results struct {
 	skipped  []string
 	ignored  []string
 	times    []time.Duration // of all tests in JUnit XML
+	named    map[string]int  // how many of those have each name
 	unread   []string
 
 	isReported bool // the run has a report, even if that has no test
@@ -27,8 +28,8 @@ func (all results) without(tests map[string]bool) results {
 	failures := all.failures
 	all.failures = nil
 	for _, f := range failures {
-		if tests[f.Test] {
-			all.ignored = append(all.ignored, f.Test)
+		if tests[f.uniqueName()] {
+			all.ignored = append(all.ignored, f.uniqueName())
 		} else {
 			all.failures = append(all.failures, f)
 		}

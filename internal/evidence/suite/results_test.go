@@ -67,6 +67,7 @@ func TestReader_KnowsWhenNoTestHasRun(t *testing.T) {
 		{`{"action":"fail"}`, "<a/>", "", false},
 		{"", payWith("<skipped/>"), "pay", false},
 		{"", `<testsuite><testcase name="pay"><skipped/></testcase></testsuite>`, "pay", true},
+		{"", payWith(`<skipped type="todo" message="true"/> <failure message="x">a > b</failure>`), "pay", false},
 		{"", "<testsuites/>", "", true},
 		{"=== RUN   TestPay\n--- SKIP: TestPay (0.00s)\nPASS", "<a/>", "TestPay", true},
 		{`{"Action":"skip","Test":"TestPay"}`, "<a/>", "TestPay", true},
@@ -81,6 +82,37 @@ func TestReader_KnowsWhenNoTestHasRun(t *testing.T) {
 	r.ExitedWell(Try{}, "", reportOf(payWith("")))
 	if !r.ExitedWell(Try{}, "the runner has crashed", nil).IsEmpty {
 		t.Error("it does not miss the usual report")
+	}
+	if !r.ExitedWell(Try{}, "the runner has crashed", reportOf("<testsuites>")).IsEmpty {
+		t.Error("it takes half a report for the usual one")
+	}
+}
+
+func TestReader_IgnoresNoOtherTestOfTheSameName(t *testing.T) {
+	broken := reportOf(payWith(`<failure message="old"/>`))
+	r := Reader{IgnoresAll: true}
+	calm := r.ExitedWell(Try{}, "", slices.Concat(broken, reportOf(payWith(""))))
+	r.IgnoresAll = false
+	got := r.ExitedWell(Try{}, "", slices.Concat(broken, reportOf(payWith(`<failure message="twice"/>`))))
+	if calm.HasFailed() || failuresOf(got) != "pay failed: twice" || calm.ignores(got.Failures[0]) {
+		t.Errorf("%+v, then %+v", calm, got)
+	}
+}
+
+func TestReader_IgnoresNoWholePackageForOneTest(t *testing.T) {
+	const (
+		broken = "--- FAIL: TestOld (0.00s)\n    a_test.go:1: old\nFAIL\nFAIL\tshop\t1.0s\nFAIL\n"
+		news   = "--- FAIL: TestPay (0.00s)\n    --- FAIL: TestPay/a (0.00s)\n        a_test.go:2: twice\n    a_test.go:3: lost\n"
+	)
+	r := Reader{IgnoresAll: true}
+	calm := r.ExitedWell(Try{}, broken, nil)
+	r.IgnoresAll = false
+	got := r.ExitedWell(Try{}, news+broken, nil)
+	if calm.HasFailed() || calm.IsEmpty || failuresOf(got) != "TestPay/a failed: twice | TestPay failed: lost" {
+		t.Errorf("%+v, then %+v", calm, got)
+	}
+	if !r.Failed(Try{}, news+broken, nil).LacksReport() {
+		t.Error("users' entries for the whole output no longer match")
 	}
 }
 

@@ -35,7 +35,7 @@ type Try struct {
 }
 
 // ignores reports whether the test of a failure has failed in the try without counting.
-func (t Try) ignores(f Failure) bool { return slices.Contains(t.Ignored, f.Test) }
+func (t Try) ignores(f Failure) bool { return slices.Contains(t.Ignored, f.uniqueName()) }
 
 // HasFailed reports whether the suite has ended by itself with an error, or with a failure in its report.
 func (t Try) HasFailed() bool { return len(t.Failures) > 0 }

@@ -27,6 +27,7 @@ func printedBy(x runfolder.Execution, stdout, stderr output) (printed []string) 
 	}
 	seen := map[string]bool{}
 	for _, line := range slices.Concat(withoutStacks(stdout.lines()), withoutStacks(stderr.lines())) {
+		line = phrase.WithoutColours(line) // they may split a secret
 		kind := phrase.Stable(line)
 		if seen[kind] || !hasWord.MatchString(line) {
 			continue

@@ -74,3 +74,12 @@ func TestOfTests_CountsThoseWithoutANameToo(t *testing.T) {
 		t.Errorf("%v, want %v", got, want)
 	}
 }
+
+func TestOfTests_NamesAMissingReport(t *testing.T) {
+	for tests, want := range []int{1, 0} {
+		x := runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), Seen: suite.Try{Tests: tests}}
+		if got := OfTests(runfolder.Commands{Executions: []runfolder.Execution{x}}); len(got[NoReport]) != want {
+			t.Errorf("with %d tests: %v", tests, got)
+		}
+	}
+}

@@ -18,6 +18,7 @@ const (
 	Skipped      Kind = "skipped-tests"
 	Failing      Kind = "failing-tests"
 	UnreadReport Kind = "unread-report"
+	NoReport     Kind = "no-report"
 	NoSuchFault  Kind = "no-such-fault"
 	NoPower      Kind = "no-power-loss"
 )
@@ -42,6 +43,7 @@ func wordings() []Spot {
 		{Kind: Skipped, What: "skipped tests", Remedy: "Give them what they need to run"},
 		{Kind: Failing, What: "tests that also fail without faults", Remedy: "They judge nothing until they pass"},
 		{Kind: UnreadReport, What: "reports that cannot be read", Remedy: "Let the suite write well-formed JUnit XML"},
+		{Kind: NoReport, What: "results of single tests", Remedy: "Let it write JUnit XML into $WHITEWATER_WORK, or use `go test -json`"},
 		{Kind: NoSuchFault, What: "kinds in --faults that this list does not have", Remedy: "Try them in a hunt"},
 		{Kind: NoPower, What: "power loss", Remedy: "Remove that cause, or add --faults=-power"},
 	}

@@ -17,6 +17,9 @@ func OfTests(commands runfolder.Commands) Set {
 	s := Set{}
 	s.Add(Failing, last.Seen.Ignored...)
 	s.Add(UnreadReport, last.Seen.Unread...)
+	if last.Suite && last.Seen.Tests+last.Seen.SkippedCount+len(last.Seen.Unread) == 0 {
+		s.Add(NoReport, "only the exit code of the suite is known")
+	}
 	switch names, count := last.Seen.Skipped, last.Seen.SkippedCount; {
 	case count == len(names):
 		s.Add(Skipped, names...)

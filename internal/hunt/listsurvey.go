@@ -64,7 +64,7 @@ func (h *Hunt) blindSpots(folder *runfolder.Folder, source checklist.Source) (bl
 
 func ranNoTest(commands runfolder.Commands) bool {
 	isEmpty := func(x runfolder.Execution) bool { return x.Seen.IsEmpty }
-	hasTests := func(x runfolder.Execution) bool { return x.Seen.Tests > 0 && x.Outcome == runfolder.Succeeded }
+	hasTests := func(x runfolder.Execution) bool { return !x.Seen.IsEmpty && x.Suite && x.Outcome == runfolder.Succeeded }
 	return slices.ContainsFunc(commands.Executions, isEmpty) && !slices.ContainsFunc(commands.Executions, hasTests)
 }
 

@@ -61,7 +61,7 @@ func FindingOf(a attempt.Judged) check.Finding {
 
 func saidIn(a attempt.Judged) string {
 	if len(a.Failures) == 0 {
-		return "the suite did not end"
+		return a.Run.WhyNoResult()
 	}
 	return a.Failures[0].String()
 }

@@ -56,7 +56,7 @@ func (v Verdict) OfTests() string {
 		return ""
 	}
 	if len(v.Failures) == 0 {
-		return "the suite did not end"
+		return v.Run.WhyNoResult()
 	}
 	tests := cmp.Or(v.Failures[0].Test, "the suite")
 	if more := len(v.Failures) - 1; more > 0 {
@@ -99,13 +99,21 @@ func (r Record) Decide(calm suite.Study) Verdict {
 		return Verdict{Outcome: Undecided, Needs: Faulty}
 	}
 	v := r.atFirstSight(faulty[0], calm)
-	if v.Needs != "" || (v.Outcome != Wrong && v.Outcome != Odd) {
+	if v.Needs != "" || v.Run.Try.IsEmpty || (v.Outcome != Wrong && v.Outcome != Odd) {
 		return v
 	}
 	if explained, isOver := r.byDelay(&v); isOver {
 		return explained
 	}
 	return r.byRecurrence(v, faulty[1:])
+}
+
+// WhyNoResult describes a run in which no test has passed or failed.
+func (run Run) WhyNoResult() string {
+	if run.Try.IsEmpty {
+		return "the suite reported no test"
+	}
+	return "the suite did not end"
 }
 
 // mayHaveInherited reports whether what has gone wrong in a run may be due to the attempt before it.
@@ -123,6 +131,8 @@ func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 		return v.is(Missed, "")
 	case run.IsDisturbed:
 		return v.is(Undecided, "")
+	case run.Try.IsEmpty && len(run.Refusals) == 0:
+		return v.is(Odd, "so nothing has judged this fault")
 	case !wasKilled && len(v.Failures) == 0:
 		return v.is(Unnoticed, "")
 	case !run.Try.Legible:

@@ -55,6 +55,7 @@ func TestDecide_WithoutAnError(t *testing.T) {
 	wantDecisions(t, map[string]decision{
 		"no run":                  {of(lose), Undecided, Faulty},
 		"a pass":                  {of(lose, pass), Unnoticed, ""},
+		"no test has run":         {of(lose, pass.but(func(r *Run) { r.Try.IsEmpty = true })), Odd, ""},
 		"no hit":                  {of(lose, unhit), Missed, ""},
 		"encrypted calls":         {of(lose, wrong.but(func(r *Run) { r.Try.Legible = false })), Unreadable, ""},
 		"wrong once":              {of(lose, wrong), Undecided, Faulty},

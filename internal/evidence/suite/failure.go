@@ -30,6 +30,8 @@ type Failure struct {
 
 	// Namesakes counts the earlier tests of the same name in JUnit XML.
 	Namesakes int `json:"namesakes,omitempty"`
+	// Package is that of a Go test, if the output names it.
+	Package string `json:"package,omitempty"`
 
 	// These are set only without a report.
 	Heading string `json:"heading,omitempty"` // the line that seems to name the test
@@ -52,6 +54,9 @@ func (f Failure) withShape() Failure {
 
 // uniqueName tells a test from others of the same name.
 func (f Failure) uniqueName() string {
+	if f.Package != "" {
+		return f.Test + " in " + f.Package
+	}
 	if f.Namesakes == 0 {
 		return f.Test
 	}

@@ -101,6 +101,7 @@ func (run *goRun) addQuietTests() {
 	for _, p := range run.packages {
 		tests := p.quietTests()
 		for _, t := range tests {
+			t.Package = p.name
 			run.add(t)
 		}
 		if len(tests) == 0 || !slices.Contains(p.lines, "FAIL") {

@@ -123,6 +123,7 @@ func (r *Reader) failureOf(t goTest, unusual []string) Failure {
 	}
 	assertion, at := telling(unusual)
 	f := Failure{Test: phrase.Cut(t.Test, longestMessage), Assertion: assertion, Took: time.Duration(t.Elapsed * float64(time.Second))}
+	f.Package = t.Package
 	f.Course = r.courseOf(t.lines, unusual)
 	if strings.HasSuffix(assertion, ":") && at >= 0 && at+1 < len(unusual) {
 		f.Detail = phrase.Cut(strings.TrimSpace(unusual[at+1]), longestMessage)

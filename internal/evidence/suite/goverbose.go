@@ -25,7 +25,11 @@ func decodeVerboseGoTest(lines []string) (run goRun) {
 	}
 	said := map[string][]string{}
 	var speaker string
+	named := 0 // so many failed tests have their package
 	for _, line := range lines {
+		for end := goPackageEnd.FindStringSubmatch(line); end != nil && named < len(run.failed); named++ {
+			run.failed[named].Package = end[2]
+		}
 		turn, result := goTurn.FindStringSubmatch(line), goResult.FindStringSubmatch(line)
 		switch {
 		case turn != nil:

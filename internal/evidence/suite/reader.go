@@ -80,8 +80,8 @@ func (r *Reader) ExitedWell(try Try, output string, reports []Report) Try {
 	}
 	try = got.without(r.ignored).addTo(try)
 	if !try.HasFailed() {
-		try.IsEmpty = try.IsEmpty || (r.hasCounted && try.Tests == 0) // also if the crash has left half a report
-		r.hasCounted = r.hasCounted || try.Tests > 0
+		try.IsEmpty = try.IsEmpty || (r.hasCounted && got.passed == 0) // also if the crash has left half a report
+		r.hasCounted = r.hasCounted || got.passed > 0
 		r.hasReported = got.isReported
 		r.learnUsual(got)
 	}

@@ -194,3 +194,16 @@ func FuzzReader(f *testing.F) {
 		}
 	})
 }
+
+func TestReader_IgnoresAGoTestOnlyInItsOwnPackage(t *testing.T) {
+	for _, start := range []string{"", "=== RUN   TestCreate\n"} {
+		failure := start + "--- FAIL: TestCreate (0.00s)\nFAIL\nFAIL\t"
+		r := Reader{IgnoresAll: true}
+		r.ExitedWell(Try{}, failure+"a\t0.1s\n", nil)
+		r.IgnoresAll = false
+		got := r.ExitedWell(Try{}, failure+"a\t0.1s\n"+failure+"b\t0.1s\n", nil)
+		if len(got.Failures) != 1 || got.Failures[0].Package != "b" {
+			t.Errorf("after %q: %+v", start, got.Failures)
+		}
+	}
+}

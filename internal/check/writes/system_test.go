@@ -105,6 +105,7 @@ func (s *script) sql(statements ...string) {
 type pending struct{ *request.Content }
 
 func (pending) Rename(string)               {}
+func (pending) AlsoWrites(string)           {}
 func (pending) HasBody(int64, int64)        {}
 func (pending) Begin()                      {}
 func (pending) End(request.Outcome, string) {}

@@ -86,6 +86,7 @@ type Progress struct {
 	OnlyList           bool
 	Listed, ListedLeft int           // the faults of the checklist, and how many of these are not yet tried
 	ListedRest         time.Duration // about how long those take
+	RunsEachTest       bool          // that is the last step before the faults are listed
 	Suspects           int           // the faults of a failed round that are still to be tried one by one
 
 	Aims, Tried int           // the known faults at requests, and how many of these have hit

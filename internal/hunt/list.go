@@ -52,6 +52,9 @@ func (h *Hunt) newDriver(earlier []checklist.Entry) *listdriver.Driver {
 		Drawer: h.o.Drawer, Copies: h.o.Parallel, BusyCopies: h.o.Parallel, First: h.o.First, OnlyList: h.o.OnlyList, HalveFor: h.o.ShrinkFor,
 		IsKnown: h.known, Suspected: h.o.Suspected, Judged: h.o.Judged,
 	}
+	if one := h.list.stored.OneTest; one > 0 {
+		o.TestsPerSuite = int(seconds(h.list.stored.Pass) / one)
+	}
 	if h.o.Idle != nil {
 		o.Copies = math.MaxInt // a suspect gets a further run
 		o.BusyCopies = mostTimesParallel * h.o.Parallel
@@ -85,6 +88,7 @@ func (l *listing) isOver() bool {
 // terms returns those of a run that begins now. The caller holds mu.
 func (h *Hunt) terms() listdriver.Terms {
 	timing := checklist.Timing{Suite: h.knowledge.suiteTime, Starts: h.list.stored.Starts, Timeouts: h.knowledge.requests.timeouts}
+	timing.OneTest = h.list.stored.OneTest
 	return listdriver.Terms{Timing: timing, Start: h.list.stored.Start, IsLate: !h.hasTimeForRun()}
 }
 
@@ -112,7 +116,7 @@ func (h *Hunt) isNarrowing() bool {
 }
 
 // makeList lists the faults after the calm beginning of a run. The caller holds mu.
-func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set) error {
+func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set, selection runfolder.Selection) error {
 	l := h.list
 	items, rare := checklist.List(source)
 	var own []checklist.Item
@@ -123,6 +127,7 @@ func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set) error {
 			l.stored.OfOthers = append(l.stored.OfOthers, i.Name())
 		}
 	}
+	l.stored.Pass = h.knowledge.suiteTime.Seconds()
 	l.driver = h.newDriver(nil)
 	l.driver.Add(own...)
 	l.stored.Rare = rare
@@ -130,7 +135,6 @@ func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set) error {
 	if h.o.OnlyList { // a hunt goes on with all kinds
 		l.stored.Unseen = blindspot.Union(unseen, blindspot.OfFaults(h.o.Named, items))
 	}
-	l.stored.Pass = h.knowledge.suiteTime.Seconds()
 	h.owesRun = len(own) == 0 && !h.o.OnlyList
 	if h.o.Listed != nil && len(own) > 0 {
 		var p Progress
@@ -138,7 +142,7 @@ func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set) error {
 		list := l.stored
 		list.Entries = l.driver.Entries()
 		spots := list.NotCovered(h.o.Folder.Manifest)
-		h.o.Listed(Listed{Faults: len(own), Start: l.stored.Start, Suite: h.knowledge.suiteTime, Length: p.ListedRest, NotCovered: spots})
+		h.o.Listed(Listed{Faults: len(own), Start: l.stored.Start, Suite: h.knowledge.suiteTime, Length: p.ListedRest, NotCovered: spots, Selection: selection})
 	}
 	return h.saveList()
 }
@@ -150,6 +154,7 @@ type Listed struct {
 	Suite  time.Duration // one pass; 0: there is none
 	Length time.Duration // an estimate for the whole list
 
+	Selection  runfolder.Selection
 	NotCovered []blindspot.Spot
 }
 

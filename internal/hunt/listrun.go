@@ -31,6 +31,10 @@ type listRun struct {
 	copy *listdriver.Copy // nil while it surveys the system
 	end  time.Time        // when it is cancelled; zero: never
 	err  error            // of the hunt's own files, between two steps
+
+	surveyed  *checklist.Source // what it had shown before each test ran alone; nil: they have not
+	cancel    func()
+	isSpoiled bool // see [runfolder.Selection]
 }
 
 // beginListRun returns nil if there is nothing to do. The caller holds mu.
@@ -79,6 +83,8 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	defer done()
 	ctx, cancel := until(ctx, r.end, errNoTimeToNarrow)
 	defer cancel()
+	ctx, r.cancel = context.WithCancel(ctx)
+	defer r.cancel()
 	s := trial.Spec{Dir: filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(r.run.Number)), Progress: report, Stepwise: true}
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
 	s.NoStudy = r.copy != nil && r.copy.OnlyWarns()
@@ -91,6 +97,10 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	h.noteLength(ran, place, time.Since(began))
 	h.progress.UnderWay--
 	h.mu.Unlock()
+	if r.isSpoiled {
+		r.abandon()
+		return errors.Join(r.err, os.RemoveAll(s.Dir))
+	}
 	isCutOff := trial.IsCutOff(ran.Result) || (ctx.Err() != nil && s.Decided != nil && !hasFailedCheck(ran.Result))
 	if err == nil && r.err == nil && !isCutOff {
 		return r.conclude(ran)
@@ -189,8 +199,17 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 		return nil
 	}
 	if r.copy == nil {
-		unseen, err := h.blindSpots(folder, look.Source)
-		r.err = errors.Join(err, h.makeList(look.Source, unseen))
+		longer, err := r.withEachTest(look.Source)
+		if longer != nil {
+			r.plan = longer
+			return longer
+		}
+		r.err = errors.Join(err, r.endSurvey(folder, look.Source))
+		if r.isSpoiled {
+			r.cancel()
+			return nil
+		}
+		terms = h.terms()
 		r.copy = h.list.driver.Adopt(r.plan)
 		terms.IsLate = false // a run without any fault would prove nothing
 	} else if !mayGoOn || terms.IsLate { // suspects then need a run that their allowance ends

@@ -34,7 +34,7 @@ func (h *Hunt) survey(folder *runfolder.Folder, commands runfolder.Commands) (ch
 		if x.Suite && x.Kind == runfolder.First {
 			source.Since = x.From
 		}
-		if x.Suite && !x.Kind.IsLast() && x.To != 0 {
+		if x.Suite && x.Test == "" && !x.Kind.IsLast() && x.To != 0 {
 			source.Passes++
 		}
 	}
@@ -64,7 +64,9 @@ func (h *Hunt) blindSpots(folder *runfolder.Folder, source checklist.Source) (bl
 
 func ranNoTest(commands runfolder.Commands) bool {
 	isEmpty := func(x runfolder.Execution) bool { return x.Seen.IsEmpty }
-	hasTests := func(x runfolder.Execution) bool { return !x.Seen.IsEmpty && x.Suite && x.Outcome == runfolder.Succeeded }
+	hasTests := func(x runfolder.Execution) bool {
+		return !x.Seen.IsEmpty && x.Suite && x.Outcome == runfolder.Succeeded
+	}
 	return slices.ContainsFunc(commands.Executions, isEmpty) && !slices.ContainsFunc(commands.Executions, hasTests)
 }
 
@@ -76,7 +78,7 @@ func baselineOf(sys *system.System, commands runfolder.Commands) (runs []checkli
 		return nil
 	}
 	for n, x := range commands.Executions {
-		if !x.Suite || x.Outcome != runfolder.Succeeded || len(runs) > most {
+		if !x.Suite || x.Test != "" || x.Outcome != runfolder.Succeeded || len(runs) > most {
 			continue
 		}
 		run := checklist.Span{From: x.From, To: math.MaxInt64}

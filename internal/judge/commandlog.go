@@ -106,6 +106,10 @@ func (l *commandLog) wasTriedEarly(try runfolder.Execution) bool {
 }
 
 // suiteTries returns the executions of the suite that have ended.
+// Of single tests, it has only those that have failed in an attempt: no other says anything about the whole suite.
 func (l *commandLog) suiteTries() []runfolder.Execution {
-	return slices.DeleteFunc(slices.Clone(l.Executions), func(x runfolder.Execution) bool { return !x.Suite || x.To == 0 })
+	counts := func(x runfolder.Execution) bool {
+		return x.Test == "" || (!hasSucceeded(x) && len(l.Attempts) > 0 && x.From >= l.Attempts[0].From)
+	}
+	return slices.DeleteFunc(slices.Clone(l.Executions), func(x runfolder.Execution) bool { return !x.Suite || x.To == 0 || !counts(x) })
 }

@@ -48,7 +48,9 @@ func (u *userSuite) study() suite.Study {
 		}
 	}
 	for _, a := range u.attempts {
-		calm = append(calm, a.CalmTries()...)
+		if a.Test == "" {
+			calm = append(calm, a.CalmTries()...)
+		}
 	}
 	if u.record == nil {
 		return suite.Study{}.With(calm)

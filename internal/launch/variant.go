@@ -27,6 +27,7 @@ type Variant struct {
 	Workload string
 	Tests    string   // a folder with test commands
 	Suite    string   // see system.Tests.Suite
+	OneTest  string   // see system.Tests.OneTest
 	Load     []string // archives and OCI folders with images
 	Profiles []string // of a compose file
 	EnvFiles []string // with the variables of a compose file
@@ -48,6 +49,10 @@ func (v Variant) Apply(sys *system.System) error {
 		sys.UseTests(tests)
 	}
 	sys.Tests.Suite = cmp.Or(v.Suite, sys.Tests.Suite)
+	sys.Tests.OneTest = cmp.Or(v.OneTest, sys.Tests.OneTest)
+	if sys.Tests.OneTest != "" && !system.HasSuite(sys) {
+		return shell.Usage("--one-test runs one test of a suite: add --suite or --suite-service")
+	}
 	if v.LongestTimeout < 0 || v.LongestTimeout > system.MostLongestTimeout {
 		return shell.Usage("--longest-timeout %v: write a time up to %v, such as 1h", v.LongestTimeout, system.MostLongestTimeout)
 	}
@@ -187,6 +192,9 @@ func (v Variant) flags() string {
 	}
 	if v.Suite != "" {
 		text.WriteString(" --suite " + shell.Quote(v.Suite))
+	}
+	if v.OneTest != "" {
+		text.WriteString(" --one-test " + shell.Quote(v.OneTest))
 	}
 	if v.SuiteService != "" {
 		text.WriteString(" --suite-service " + shell.Quote(v.SuiteService))

@@ -3,12 +3,23 @@ package plan
 import (
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/stage"
+	"whitewater/internal/plan/step"
 )
 
 // HasAttempt reports whether any step of a plan is an attempt.
 func HasAttempt(p *Plan) bool { return HasStep(p, func(st *Step) bool { return st.Attempt }) }
 
-func (st *Step) validateAttempt(v stage.Value) {
+// RunsEachTest reports whether a step runs each test of the suite alone.
+func RunsEachTest(st *Step) bool {
+	load, is := st.Action.(*step.Load)
+	return is && *load == step.LoadEachTest
+}
+
+func (st *Step) validateAttempt(at stage.Value) {
+	v := at.At("attempt")
+	if !st.Attempt && st.Test != "" {
+		at.At("test").Wrong("only an attempt runs a single test: add `attempt: true`")
+	}
 	if !st.Attempt {
 		return
 	}

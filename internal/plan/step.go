@@ -27,6 +27,8 @@ type Step struct {
 	Process string `yaml:"process"`
 	// Attempt lets the fault meet one run of the suite, and no other load.
 	Attempt bool `yaml:"attempt"`
+	// Test is the only one of the suite that the attempt runs, if it passes alone.
+	Test string `yaml:"test"`
 	// SkipFinalChecks leaves the eventually_ and finally_ commands out of a checkpoint.
 	SkipFinalChecks bool `yaml:"skip_final_checks"`
 
@@ -151,7 +153,7 @@ func (t *timeline) validate(v stage.Value, steps []Step) {
 		latest = max(latest, st.At)
 		validateAbilities(at.At("if"), st.If)
 		st.validateProcess(at.At("process"))
-		st.validateAttempt(at.At("attempt"))
+		st.validateAttempt(at)
 		st.validateSkipFinalChecks(at.At("skip_final_checks"))
 		st.validateEffect(at.At("effect"))
 		if st.As != "" {

@@ -93,7 +93,8 @@ type Execution struct {
 	Outcome Outcome `json:"outcome,omitempty"`
 	Answers Answers `json:"answers,omitzero"` // only of a suite and of a last check: to all commands while it ran
 
-	Seen suite.Try `json:"seen,omitzero"` // only of a suite
+	Test string    `json:"test,omitempty"` // the only one of the suite that was to run
+	Seen suite.Try `json:"seen,omitzero"`  // only of a suite
 
 	// These are set only for a last check.
 	Idle    bool `json:"idle,omitempty"`    // until its end, the system had done nothing new since the last skip, or since the last checks began
@@ -126,6 +127,7 @@ type CommandsEntry struct {
 	Unserved  *LoadPeriod     `json:"unserved,omitempty"`
 	Astray    int             `json:"astray,omitempty"`
 	Attempt   *attempt.Record `json:"attempt,omitempty"`
+	Selection *Selection      `json:"selection,omitempty"`
 }
 
 // Commands is what the test commands of a run have done.
@@ -133,6 +135,7 @@ type Commands struct {
 	Chosen     []Command
 	Executions []Execution // by number
 	Attempts   []attempt.Record
+	Selection  Selection
 	Quiet      []Quiet
 	Load       []LoadPeriod // in order; only those with requests
 	Unserved   *LoadPeriod  // the time for recovery, if the drivers were refused throughout
@@ -151,6 +154,8 @@ func (f *Folder) Commands() (Commands, error) {
 			c.Load = append(c.Load, *e.Load)
 		case e.Unserved != nil:
 			c.Unserved = e.Unserved
+		case e.Selection != nil:
+			c.Selection = *e.Selection
 		case e.Astray > 0:
 			c.Astray = e.Astray
 		case e.Attempt != nil && c.addAttempt(*e.Attempt):

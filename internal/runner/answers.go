@@ -56,7 +56,7 @@ func (r *run) endsLoadFirst() bool {
 
 // awaitAnswers lets the load go on until the checks have answers from after the last fault. The judge notices if they get none.
 func (r *run) awaitAnswers(ctx context.Context, within time.Duration) {
-	if r.plan.Load.Off || r.unserved || r.endsLoadFirst() || len(r.stage.Ledger.Faults()) == 0 {
+	if r.plan.Load.Off || r.unserved || r.endsLoadFirst() || r.restsUntilChecks() || len(r.stage.Ledger.Faults()) == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, within)

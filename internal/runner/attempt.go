@@ -18,7 +18,7 @@ var errNoSuite = errors.New("an attempt runs your suite once, and needs to see i
 // watchSuite begins to record what attempts need; nil if the run can have none.
 func (r *run) watchSuite() testcmd.SuiteWatcher {
 	sys := r.o.System
-	if !system.HasSuite(sys) || r.stage.Cluster.LAN() == nil || !(r.o.Stepwise || plan.HasAttempt(r.plan)) {
+	if !system.HasSuite(sys) || r.stage.Cluster.LAN() == nil || !(r.o.Stepwise || plan.HasAttempt(r.plan) || plan.HasStep(r.plan, plan.RunsEachTest)) {
 		return nil
 	}
 	services := map[string]string{}
@@ -35,7 +35,7 @@ func (r *run) watchSuite() testcmd.SuiteWatcher {
 
 // stepOrAttempt carries out a step that repeats no others.
 func (r *run) stepOrAttempt(ctx context.Context, st *plan.Step, round string) error {
-	if st.Attempt {
+	if st.Attempt || plan.RunsEachTest(st) {
 		return r.attempt(ctx, st, round)
 	}
 	early, canBeEarly := st.Action.(stage.Early)
@@ -57,10 +57,30 @@ func (r *run) attempt(ctx context.Context, st *plan.Step, round string) error {
 		return err
 	}
 	r.attempts.Recorder.Seal()
+	if !st.Attempt {
+		defer r.watch.doing.Begin("running each test alone")()
+		return r.attempts.RunEachTest(ctx)
+	}
+	if st.Test != "" {
+		r.round.singleTests++
+	}
 	outcome, err := r.attempts.Make(ctx, st)
 	if outcome == attempt.Wrong && r.o.Decided != nil && r.o.Hold == nil {
 		r.record.Update(r.stage.Cluster, func(*runfolder.State) {})
 		r.endIfDecided(ctx)
 	}
 	return err
+}
+
+// restBeforeSingleTest spares the run of the whole suite that the first step would only wait for.
+func (r *run) restBeforeSingleTest() {
+	if r.commands != nil && len(r.plan.Timeline) > 0 && r.plan.Timeline[0].Test != "" {
+		r.commands.Pause()
+	}
+}
+
+// restsUntilChecks reports whether the suite in the checks is all the load after the faults. Work that stays away then gives only a
+// warning, so the fault that a search arrives at gets the usual load.
+func (r *run) restsUntilChecks() bool {
+	return r.o.Stepwise && r.round.singleTests > 1 && r.commands.IsDrained()
 }

@@ -35,6 +35,8 @@ type round struct {
 	unanswered bool  // the clients have had too few answers since
 	checked    bool  // all last checks have run
 	closed     bool  // all is well, so another round may begin
+
+	singleTests int // its attempts that have run only one
 }
 
 var (

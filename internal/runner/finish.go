@@ -52,7 +52,7 @@ func (r *run) awaitComeback(ctx context.Context) error {
 	}
 	within := r.plan.Expect.Recovery.Or(sys.Patience())
 	for _, load := range s.Loads() {
-		if !r.plan.Load.Off {
+		if !r.plan.Load.Off && !r.restsUntilChecks() {
 			load.Resume() // a cluster that has recovered must serve clients again
 		}
 	}

@@ -228,6 +228,7 @@ func (r *run) start(ctx context.Context) error {
 	if err := r.startLoad(ctx); err != nil {
 		return err
 	}
+	r.restBeforeSingleTest()
 	r.commands.BeginLoad(ctx)
 	if r.steady != nil {
 		r.stage.Mark.Watched = printed

@@ -34,6 +34,8 @@ type Tests struct {
 	Suite string `yaml:"suite"`
 	// SuiteService names the service whose command is the suite. With Suite, that line runs in this service.
 	SuiteService string `yaml:"suite_service"`
+	// OneTest is a line for the shell that runs only the test $WHITEWATER_TEST of the suite.
+	OneTest string `yaml:"one_test"`
 }
 
 const (

@@ -41,6 +41,18 @@ func NewBaseline(runs []*Traffic) *Baseline {
 	return b
 }
 
+// OfPart returns the baseline of a single test, from one run of it. Only the whole suite has shown which requests come by chance.
+func (b *Baseline) OfPart(t *Traffic) *Baseline {
+	part := NewBaseline([]*Traffic{t})
+	maps.Copy(b.polls, part.polls)
+	part.polls = b.polls
+	maps.DeleteFunc(part.stable, func(r Route, _ int) bool { return b.stable[r] == 0 })
+	for call, jobs := range part.jobs {
+		maps.DeleteFunc(jobs, func(r Route, _ int) bool { return b.jobs[call][r]+b.stable[r] == 0 })
+	}
+	return part
+}
+
 // LearnPolls takes a run that has passed. A blocking pop finds nothing only when the suite rests for long enough.
 func (b *Baseline) LearnPolls(t *Traffic) {
 	maps.Copy(b.polls, t.count(Work.isPoll))

@@ -27,6 +27,7 @@ type Record struct {
 	From   int64          `json:"from"`
 	To     int64          `json:"to"`
 	Action request.Action `json:"action,omitempty"` // "": the fault is at no request
+	Test   string         `json:"test,omitempty"`   // "": the whole suite
 	Runs   []Run          `json:"runs,omitempty"`
 	// HasJobs means that services do work in the background, for which a test may wait.
 	HasJobs bool `json:"jobs,omitempty"`

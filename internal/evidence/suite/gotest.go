@@ -29,7 +29,7 @@ type goTest struct {
 type goRun struct {
 	failed     []goTest
 	packages   []goPackage // that have failed
-	passed     int
+	passed     []string
 	skipped    []string
 	isReported bool // the output names each test, if there is one
 }
@@ -39,7 +39,7 @@ func (run *goRun) add(t goTest) {
 	const mostKept = 10 * mostFailures // some may be ignored
 	switch {
 	case t.Action == "pass":
-		run.passed++
+		run.passed = append(run.passed, t.Test)
 	case t.Action == "skip":
 		run.skipped = append(run.skipped, phrase.Cut(t.Test, longestMessage))
 	case len(run.failed) < mostKept:
@@ -84,7 +84,7 @@ func decodeGoTest(output string) (run goRun, plain string) {
 
 // resultsOfGo has a failure for each test and each package that has failed by itself.
 func (r *Reader) resultsOfGo(run goRun) results {
-	all := results{passed: run.passed, skipped: run.skipped, isReported: run.isReported}
+	all := results{passed: len(run.passed), names: run.passed, skipped: run.skipped, isReported: run.isReported}
 	var parents []Failure
 	for _, t := range run.failed {
 		own := r.unusual(t.lines)

@@ -65,3 +65,14 @@ func goTestOfFailure(lines []string) string {
 	}
 	return ""
 }
+
+// sortByStart gives tests the order of their files. Parallel ones end in any order.
+func sortByStart(tests, lines []string) {
+	starts := map[string]int{}
+	for n, line := range lines {
+		if name, isStart := strings.CutPrefix(line, "=== RUN "); isStart {
+			starts[strings.TrimSpace(name)] = n
+		}
+	}
+	slices.SortStableFunc(tests, func(a, b string) int { return starts[a] - starts[b] })
+}

@@ -157,11 +157,19 @@ func (all *results) addSuites(suites []junit.Suite, flaky map[testID]error) {
 				all.skipped = append(all.skipped, name)
 			default:
 				all.passed++
+				all.names = append(all.names, nameForRunner(s, t))
 			}
 			all.named[name]++
 		}
 		all.addSuites(s.Suites, flaky)
 	}
+}
+
+func nameForRunner(s junit.Suite, t junit.Test) string {
+	if s.Name == "pytest" {
+		return nameOf(s, t)
+	}
+	return strings.TrimSpace(t.Name)
 }
 
 func nameOf(s junit.Suite, t junit.Test) string {

@@ -21,6 +21,7 @@ type Reader struct {
 	ignored     map[string]bool // by the name of a test
 	hasReported bool            // a try that has passed had a report
 	hasCounted  bool            // and tests in it
+	isOfGoTest  bool
 
 	// IgnoresAll makes ExitedWell ignore each test that fails, from then on.
 	IgnoresAll bool
@@ -58,6 +59,7 @@ func (r *Reader) read(output string, reports []Report) reading {
 	}
 	got := reading{results: resultsOfJUnit(reports), lines: lines, goTests: run.failed}
 	ofGo := r.resultsOfGo(run)
+	sortByStart(ofGo.names, lines)
 	saysMore := !got.isReported || len(ofGo.failures) > 0 || ofGo.passed > got.passed
 	if len(got.failures) == 0 && saysMore {
 		ofGo.unread = got.unread
@@ -83,10 +85,14 @@ func (r *Reader) ExitedWell(try Try, output string, reports []Report) Try {
 		try.IsEmpty = try.IsEmpty || (r.hasCounted && got.passed == 0) // also if the crash has left half a report
 		r.hasCounted = r.hasCounted || got.passed > 0
 		r.hasReported = got.isReported
+		r.isOfGoTest = slices.ContainsFunc(got.lines, goPackageEnd.MatchString)
 		r.learnUsual(got)
 	}
 	return try
 }
+
+// IsOfGoTest reports whether the command "go test" has printed the last try that has passed.
+func (r *Reader) IsOfGoTest() bool { return r.isOfGoTest }
 
 // learnUsual takes a try that has passed. Its lines say nothing about a failure, except for those of ignored tests.
 func (r *Reader) learnUsual(pass reading) {

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"regexp"
 	"slices"
 	"time"
 )
@@ -12,7 +13,8 @@ const mostNames = 20
 type results struct {
 	failures []Failure
 	passed   int
-	parents  int // Go tests that have failed only because a subtest has
+	names    []string // of those, for a runner
+	parents  int      // Go tests that have failed only because a subtest has
 	skipped  []string
 	ignored  []string
 	times    []time.Duration // of all tests in JUnit XML
@@ -42,6 +44,7 @@ func (all results) without(tests map[string]bool) results {
 func (all results) addTo(try Try) Try {
 	try.Failures = all.failures[:min(len(all.failures), mostFailures)]
 	try.Tests = all.passed + all.parents
+	try.Passed = selectable(all.names)
 	try.Skipped = all.skipped[:min(len(all.skipped), mostNames)]
 	try.SkippedCount = len(all.skipped)
 	try.Unread = all.unread[:min(len(all.unread), mostNames)]
@@ -50,4 +53,18 @@ func (all results) addTo(try Try) Try {
 	try.markBrief(all.times)
 	try.markCutShort(all.times)
 	return try
+}
+
+var goSubtest = regexp.MustCompile(`^(Test|Fuzz)[\pL\d_]*/`)
+
+// selectable leaves out repeated names, and the subtests of Go, which often need each other.
+func selectable(names []string) (all []string) {
+	isSeen := map[string]bool{"": true}
+	for _, name := range names {
+		if !isSeen[name] && !goSubtest.MatchString(name) {
+			isSeen[name] = true
+			all = append(all, name)
+		}
+	}
+	return all
 }

@@ -17,6 +17,8 @@ type Try struct {
 	Writes      Writes         `json:"writes,omitzero"`
 	// Former stands for all output, such as that of "go test -v". Users' files quote it from releases that did not read its single tests.
 	Former *Failure `json:"former,omitempty"`
+	// Passed names those tests, each once, in the way in which their runner selects them. It is not stored.
+	Passed []string `json:"-"`
 	// Legible means that the harness has understood all its requests, and that no other command has made any.
 	Legible bool `json:"legible,omitempty"`
 	// Waited is the longest time from a write to the last read before the next write, and Idle the part of it between the requests.

@@ -24,7 +24,8 @@ func (s Site) IsInCall() bool { return s.Call != "" && s.Call != trap.Background
 // Attempt is one fault at one occurrence of a site, and what has become of it.
 type Attempt struct {
 	Site     Site             `json:"site,omitzero"`
-	Nth      int              `json:"nth"` // from 1
+	Nth      int              `json:"nth"`            // from 1
+	Test     string           `json:"test,omitempty"` // the only one that has run
 	Standing Standing         `json:"standing"`
 	Evidence attempt.Evidence `json:"evidence,omitzero"`
 	Tests    string           `json:"tests,omitempty"`     // what they have made of it; "": none has noticed

@@ -29,7 +29,8 @@ type Item struct {
 	// Writes chooses among the requests of that name by the writes of their transaction; "": any request.
 	Writes request.Names `json:"writes,omitempty"`
 
-	Sites []Site `json:"sites,omitempty"` // see [Item.IsAttempt]
+	Sites []Site   `json:"sites,omitempty"` // see [Item.IsAttempt]
+	Picks [][]Pick `json:"picks,omitempty"` // for each site; see [Item.Pick]
 
 	// IsOptional means that the system may never give it a chance. It is then not applicable.
 	IsOptional bool `json:"optional,omitempty"`

@@ -24,6 +24,7 @@ const (
 type Source struct {
 	Drawer    draw.Drawer // says which faults the user allows, and which the system must survive
 	Survey    *Survey
+	Reach     *Reach // nil: each attempt runs the whole suite
 	Totals    request.Summary
 	Completed []string // the services that have ended by themselves
 	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass. Without passes, it is 0.
@@ -87,7 +88,7 @@ func List(s Source) (items []Item, rare []string) {
 		}
 	}
 	slices.Sort(rare)
-	return l.items, slices.Compact(rare)
+	return s.Reach.withPicks(l.items), slices.Compact(rare)
 }
 
 // rareAt names the effect of a route if it is too rare, or else the writes that it commits too rarely.

@@ -26,14 +26,32 @@ func (o occurrence) has(writes request.Names) bool {
 	return writes == "" || writes == o.writes || (writes == anyWrite && o.isEffect)
 }
 
+func (o occurrence) isAimedAt(a request.Aim, writes request.Names, finds bool) bool {
+	return o.has(writes) && ((!finds && !a.Empty) || o.isEmpty == a.Empty)
+}
+
+// matters is false for an occurrence of an effect that has found no work.
+func (u *usage) matters(o occurrence, a request.Aim) bool {
+	isIdle := u.effects > 0 && o.isEmpty && (!o.isEffect || u.polls > 0)
+	return a.Empty || u.isVoid() || !isIdle
+}
+
 // FollowCalls makes the survey learn the sites from some runs of the suite, beside which no other load has run. It must come before Add.
 func (s *Survey) FollowCalls(runs []Span) {
 	s.runs = runs
 	s.calls = map[int64]string{}
 }
 
+// HasSites reports whether it has any such runs.
+func (s *Survey) HasSites() bool { return len(s.runs) > 0 }
+
+// runAt returns -1 if a moment lies in none of them.
+func (s *Survey) runAt(when int64) int {
+	return slices.IndexFunc(s.runs, func(run Span) bool { return run.From <= when && when < run.To })
+}
+
 func (s *Survey) noteCall(one route, u *usage, r request.Record) {
-	run := slices.IndexFunc(s.runs, func(run Span) bool { return run.From <= r.Sent && r.Sent < run.To })
+	run := s.runAt(r.Sent)
 	if run < 0 {
 		return
 	}
@@ -86,11 +104,8 @@ func (l *lister) sitesAt(a request.Aim, writes request.Names) (sites []Site) {
 	u := l.Survey.routes[routeOf(a)]
 	finds := u.awaitsValue(a)
 	isAtEmpty := a.Empty || u.isVoid()
-	isMatched := func(o occurrence) bool { return o.has(writes) && ((!finds && !a.Empty) || o.isEmpty == a.Empty) }
-	matters := func(o occurrence) bool {
-		isIdle := u.effects > 0 && o.isEmpty && (!o.isEffect || u.polls > 0)
-		return isMatched(o) && (isAtEmpty || !isIdle)
-	}
+	isMatched := func(o occurrence) bool { return o.isAimedAt(a, writes, finds) }
+	matters := func(o occurrence) bool { return isMatched(o) && u.matters(o, a) }
 	matched, mattering := l.Survey.timesByCall(u.occurrences, isMatched), l.Survey.timesByCall(u.occurrences, matters)
 	for _, call := range slices.Sorted(maps.Keys(mattering)) {
 		site := Site{Request: a.Name, Call: call, Times: matched[call], Finds: finds, IsSample: call == ""}

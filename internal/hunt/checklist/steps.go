@@ -34,6 +34,7 @@ const (
 // Timing is what the runs so far have shown about the times of a system.
 type Timing struct {
 	Suite    time.Duration            // of one pass; 0: there is no suite
+	OneTest  time.Duration            // of a test that runs alone
 	Starts   map[string]time.Duration // by service
 	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
 }
@@ -53,7 +54,8 @@ type Try struct {
 	Item
 	Step      string // the name of the step that makes its fault
 	Site      Site   // empty if it is no attempt
-	Nth       int    // of the site's occurrences
+	Test      string // see [Pick]
+	Nth       int    // likewise
 	IsPatient bool   // its request has not come before
 }
 
@@ -92,6 +94,13 @@ func Rest() plan.Step {
 	return plan.Step{Name: "rest", Action: new(step.LoadDrain), Within: yamlfile.Duration(longestSuite)}
 }
 
+// EachTest returns the steps that run each test of the suite alone.
+func EachTest() []plan.Step {
+	rest := Rest()
+	rest.Name = "before-each-test"
+	return []plan.Step{rest, {Name: "each-test", Action: new(step.LoadEachTest)}}
+}
+
 // writer writes the steps of a try.
 type writer struct {
 	Try
@@ -105,7 +114,9 @@ func (t Try) Steps(sys *system.System, timing Timing) []plan.Step {
 	w := &writer{Try: t, sys: sys, timing: timing}
 	switch {
 	case t.IsAttempt():
-		w.begin(0).Attempt = true
+		st := w.begin(0)
+		st.Attempt = true
+		st.Test = t.Test
 	case t.Kind == Migration:
 		w.begin(0)
 	default:

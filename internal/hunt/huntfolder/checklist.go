@@ -23,6 +23,8 @@ type Checklist struct {
 	Unseen blindspot.Set `json:"unseen,omitempty"`
 	// Pass is the seconds of one pass of the suite without faults; 0: there is no suite.
 	Pass float64 `json:"pass,omitempty"`
+	// OneTest is how long a test takes alone; 0: each attempt runs the whole suite.
+	OneTest time.Duration `json:"one_test,omitempty"`
 	// Start is how long the system needs until the first fault, and Starts how long each service needs.
 	Start  time.Duration            `json:"start,omitempty"`
 	Starts map[string]time.Duration `json:"starts,omitempty"`

@@ -28,8 +28,12 @@ func evidenceOf(a checklist.Attempt) evidenceRow {
 	}
 	row.Answer = a.Evidence.Answer
 	row.Done = howOften(a.Evidence)
+	unnoticed := "none noticed"
+	if a.Test != "" {
+		unnoticed = a.Test + " did not notice"
+	}
 	if a.Standing != checklist.Unjudged {
-		row.Tests = cmp.Or(a.Tests, "none noticed")
+		row.Tests = cmp.Or(a.Tests, unnoticed)
 	}
 	return row
 }

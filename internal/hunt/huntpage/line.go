@@ -90,6 +90,8 @@ func waitText(p hunt.Progress) string {
 		case a.Purpose != "":
 			return "; " + a.Purpose
 		case p.Listed > 0:
+		case p.RunsEachTest:
+			return "; running each test alone"
 		case a.Waiting != "":
 			return "; waiting for " + a.Waiting
 		case a.Phase == "start":
@@ -145,6 +147,9 @@ func (l *Line) Listed(list hunt.Listed) {
 		text += fmt.Sprintf("the suite passes in %s; ", duration(list.Suite.Seconds()))
 	}
 	l.show(text+fmt.Sprintf("up to %s to try, in about %s", count(list.Faults, "fault"), roughly(list.Length)), true)
+	if text := describeSelection(list.Selection); text != "" {
+		l.show(text, true)
+	}
 	for _, s := range list.NotCovered {
 		l.show(gapOf(s).String(), true)
 	}

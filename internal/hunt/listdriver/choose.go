@@ -125,7 +125,7 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 func (d *Driver) isWorthAStart(waiting []*task, terms Terms) bool {
 	var work time.Duration
 	for _, t := range waiting {
-		work += terms.Timing.Cost(t.entry.Item)
+		work += t.cost(terms.Timing)
 	}
 	lasting := slices.DeleteFunc(slices.Clone(d.copies), (*Copy).isInLastRound)
 	return work > time.Duration(len(lasting))*terms.Start
@@ -138,9 +138,25 @@ func (d *Driver) roundSize() int {
 	return roundSize
 }
 
+// sizeOf counts several attempts with a single test as one, because a checkpoint runs the whole suite.
+func (d *Driver) sizeOf(round []*task) int {
+	const most = 10 // an interrupt loses the round
+	singles := 0
+	for _, t := range round {
+		if t.pick().Test != "" {
+			singles++
+		}
+	}
+	return len(round) - singles + singles/min(max(1, d.o.TestsPerSuite), most)
+}
+
 // fits reports whether a task can be added to a round.
 func (d *Driver) fits(round []*task, t *task) bool {
-	return len(round) < d.roundSize() && !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
+	return d.sizeOf(round) < d.roundSize() && d.mayFollow(round, t)
+}
+
+func (d *Driver) mayFollow(round []*task, t *task) bool {
+	return !slices.ContainsFunc(round, func(earlier *task) bool { return !d.order.MayFollow(earlier.entry.Item, t.entry.Item) })
 }
 
 // busyBefore counts the older copies whose present faults keep a processor busy; all for nil.
@@ -164,7 +180,10 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 		return part
 	}
 	all := d.waiting(terms)
-	fits := func(t *task) bool { return !t.needsNewSystem() && d.fits(round, t) }
+	if d.sizeOf(round) >= d.roundSize() {
+		return nil
+	}
+	fits := func(t *task) bool { return !t.needsNewSystem() && d.mayFollow(round, t) }
 	at := -1
 	if d.busyBefore(c) >= d.o.BusyCopies {
 		at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind == checklist.Dead && fits(t) }) // these take longest
@@ -175,7 +194,7 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	if at < 0 && d.busyBefore(c) <= d.o.BusyCopies {
 		at = slices.IndexFunc(all, fits)
 		skipsUrgent := at > slices.IndexFunc(all, func(t *task) bool { return !t.needsNewSystem() })
-		if skipsUrgent && len(round) > d.roundSize()/2 { // a restart waits for the beginning of a round
+		if skipsUrgent && d.sizeOf(round) > d.roundSize()/2 { // a restart waits for the beginning of a round
 			return nil
 		}
 	}

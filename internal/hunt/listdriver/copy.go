@@ -18,6 +18,12 @@ import (
 // mostSteps retires a copy, because each verdict reads its whole record.
 const mostSteps = 300
 
+// mostBytes ends a round before the plan gets too large to be read.
+const mostBytes = 200 << 10
+
+// quickSteps is how many attempts with a single test a copy gets at once. Each look at its record costs about as much as one.
+const quickSteps = 6
+
 // Look is what a copy has recorded so far.
 type Look struct {
 	Faults   []check.Fault
@@ -40,6 +46,7 @@ type Copy struct {
 	round      []*try // since the last checkpoint
 	rounds     int    // that have passed
 	tries      int
+	bytes      int  // of the steps that grow has added
 	isAlone    bool // it has one suspect, and gets nothing else
 	isOfPart   bool // its round has suspects, and gets nothing else
 	isChecking bool
@@ -88,6 +95,7 @@ func (d *Driver) planOf(tries []*try, timing checklist.Timing) (*plan.Plan, erro
 	switch {
 	case tries[0].Kind == checklist.Migration:
 		steps = slices.Insert(steps, 1, checklist.Calm(calmTime)...)
+	case tries[0].Test != "" && tries[0].task.part == 0: // the first runs of a long suite have lasted long enough
 	case !d.isNewlyWrong(tries[0].task):
 		steps = append(checklist.Calm(calmTime), steps...)
 	}
@@ -111,12 +119,36 @@ func (c *Copy) take(tasks []*task) []*try {
 		t.isBusy = true
 		t.isRunning = true
 		c.tries++
-		one := checklist.Try{Item: t.item(), Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, Nth: t.Nth, IsPatient: t.tries > 0}
+		one := checklist.Try{Item: t.item(), Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
+		pick := t.pick()
+		one.Test = pick.Test
+		one.Nth = pick.Nth
+		if pick.IsOnly && t.tries > 0 { // a job may have fallen within that call only by chance
+			one.Site.Call = ""
+		}
 		c.round = append(c.round, &try{Try: one, task: t})
 		c.isRetiring = c.isRetiring || one.EndsRun()
 	}
 	c.isOfPart = tasks[0].part > 0
 	return c.round[len(c.round)-len(tasks):]
+}
+
+// takeSeveral is take, but goes on with further tasks while all are quick.
+func (c *Copy) takeSeveral(tasks []*task, terms Terms) []*try {
+	from := len(c.round)
+	c.take(tasks)
+	for len(c.round)-from < quickSteps && c.round[len(c.round)-1].task.isQuick() {
+		last := c.round[len(c.round)-1].task
+		last.isRunning = false // on this copy, the next task of its item keeps the order
+		next := c.following(tasksOf(c.round), terms)
+		last.isRunning = true
+		if len(next) == 0 || !next[0].isQuick() {
+			break
+		}
+		last.isRunning = next[0].entry != last.entry
+		c.take(next)
+	}
+	return c.round[from:]
 }
 
 // Plan returns the steps so far.
@@ -141,7 +173,7 @@ func (c *Copy) SearchBegan() time.Time {
 }
 
 func (c *Copy) isInLastRound() bool {
-	return c.isRetiring || c.isAlone || c.d.hasOneRound || len(c.plan.Timeline) > mostSteps
+	return c.isRetiring || c.isAlone || c.d.hasOneRound || c.bytes > mostBytes || len(c.plan.Timeline) > mostSteps*max(1, c.d.o.TestsPerSuite/4)
 }
 
 // Continue is called when the copy has carried out its steps. It returns the plan with more, or unchanged for the checks of the round, or nil.
@@ -156,8 +188,8 @@ func (c *Copy) Continue(look Look, terms Terms) (*plan.Plan, error) {
 		c.isRetiring = true
 		return nil, nil
 	}
-	if next := c.following(tasksOf(c.round), terms); len(next) > 0 && !c.isOfPart && !c.isStuck() {
-		return c.grow(c.d.stepsOf(c.take(next), terms.Timing))
+	if next := c.following(tasksOf(c.round), terms); len(next) > 0 && !c.isOfPart && !c.isStuck() && c.bytes <= mostBytes {
+		return c.grow(c.d.stepsOf(c.takeSeveral(next, terms), terms.Timing))
 	}
 	if c.isInLastRound() || len(c.following(nil, terms)) == 0 {
 		c.isRetiring = true
@@ -205,9 +237,11 @@ func (c *Copy) grow(steps []plan.Step) (*plan.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	text, err := (&plan.Plan{Timeline: steps}).Marshal()
+	c.bytes += len(text)
 	grown.Timeline = slices.Concat(c.plan.Timeline, checked.Timeline)
 	c.plan = &grown
-	return c.plan, nil
+	return c.plan, err
 }
 
 // readAttempts acts on those that have ended since the last look.
@@ -240,6 +274,7 @@ func (d *Driver) hasFailed(one *try) bool {
 // note takes the evidence of an attempt.
 func (t *task) note(a attempt.Judged) {
 	t.Evidence = a.Run.Evidence
+	t.Test = a.Test
 	t.TimedOut = a.Run.TimedOut
 	t.Tests = a.OfTests()
 	t.addRepeats()

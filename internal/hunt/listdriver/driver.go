@@ -15,6 +15,7 @@ type Options struct {
 	Drawer draw.Drawer
 	// Copies is how many can run at a time, and BusyCopies how many keep all processors busy.
 	Copies, BusyCopies int
+	TestsPerSuite      int           // so many single tests take as long as the suite
 	First              bool          // only the first finding matters
 	OnlyList           bool          // nothing follows the list
 	HalveFor           time.Duration // for how long a round may still be halved once the time is over; 0: none is ever halved
@@ -143,7 +144,7 @@ func (d *Driver) Progress(timing checklist.Timing) Progress {
 			p.Suspects++
 		}
 		if t.isToBeMade() {
-			p.Rest += timing.Cost(t.entry.Item)
+			p.Rest += t.cost(timing)
 		}
 	}
 	const withRepeatsAndCheckpoints = 2

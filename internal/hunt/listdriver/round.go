@@ -213,7 +213,7 @@ func (r *round) retryMissed(one *try) {
 // isSiteByChance reports whether the request of a try may have fallen within its call only by chance: it is also background work, or
 // tests run at the same time.
 func (r *round) isSiteByChance(one *try) bool {
-	return one.Site.IsInCall() && slices.ContainsFunc(one.task.entry.tasks, func(other *task) bool {
+	return one.task.Site.IsInCall() && slices.ContainsFunc(one.task.entry.tasks, func(other *task) bool {
 		return other.Site.Request == one.Site.Request && !other.Site.IsInCall()
 	})
 }

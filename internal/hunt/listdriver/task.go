@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"time"
 
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/network/request"
@@ -15,8 +16,8 @@ const (
 	mostTries = 3
 	// mostInCall is at how many equal requests of one call a fault is made. Further ones come from a loop.
 	mostInCall = 4
-	// mostOccurrences is at how many a masked fault is made, and mostSlowOccurrences the same for a slow fault.
-	mostOccurrences, mostSlowOccurrences = 16, 3
+	// mostSlowOccurrences is [checklist.MostOccurrences] for a slow fault.
+	mostSlowOccurrences = 3
 )
 
 // entry is an item with its tasks.
@@ -164,6 +165,26 @@ func (d *Driver) openTasks() iter.Seq[*task] {
 
 func (t *task) item() checklist.Item { return t.entry.At(t.Site) }
 
+// pick returns where the task is made. What has twice met nothing in a single test gets the whole suite.
+func (t *task) pick() checklist.Pick {
+	if t.isLastTry() && t.wrong == nil {
+		return checklist.Pick{Nth: t.Nth}
+	}
+	return t.entry.Pick(t.Site, t.Nth)
+}
+
+func (t *task) isQuick() bool {
+	return t.pick().Test != "" && t.part == 0 && !t.entry.Kind.IsSlow() && !t.entry.Kind.Waits()
+}
+
+// cost estimates how long the task takes.
+func (t *task) cost(timing checklist.Timing) time.Duration {
+	if t.pick().Test != "" {
+		timing.Suite = timing.OneTest
+	}
+	return timing.Cost(t.entry.Item)
+}
+
 func (t *task) isOpen() bool { return t.Standing == checklist.Untried && t.entry.isOpen() }
 
 func (t *task) isToBeMade() bool { return t.isOpen() && !t.isMade }
@@ -180,7 +201,7 @@ func (t *task) addRepeats() {
 		return
 	}
 	t.hasRepeats = true
-	left := mostOccurrences - 1
+	left := checklist.MostOccurrences - 1
 	if e.Kind.IsSlow() {
 		left = mostSlowOccurrences - 1
 	}

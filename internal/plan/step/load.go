@@ -19,18 +19,20 @@ const (
 	LoadBurst   Load = "burst"
 	LoadTrickle Load = "trickle"
 	LoadFlood   Load = "flood"
+	// LoadEachTest is carried out by the runner, which has the suite.
+	LoadEachTest Load = "each-test"
 )
 
 func (*Load) Key() string { return "load" }
 func (*Load) Does() string {
 	return "`pause`: clients begin no operation; `drain`: the same, and the step waits for running operations; " +
 		"`trickle`: they [do very little](#how-a-run-ends); `resume`: they continue as usual; `burst`: the same, and each begins an operation now; " +
-		"`flood`: the same, and 32 parallel drivers start at once"
+		"`flood`: the same, and 32 parallel drivers start at once; `each-test`: like `drain`, and then each test of the suite runs alone"
 }
 func (*Load) Needs() []system.Ability { return nil }
 
 func (l *Load) Validate(v stage.Value) {
-	yamlfile.OneOf(v.Value, "word", *l, []Load{LoadPause, LoadDrain, LoadResume, LoadBurst, LoadTrickle, LoadFlood})
+	yamlfile.OneOf(v.Value, "word", *l, []Load{LoadPause, LoadDrain, LoadResume, LoadBurst, LoadTrickle, LoadFlood, LoadEachTest})
 }
 
 func (l *Load) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]string, error) {

@@ -84,7 +84,7 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 		Parallel: parallel, Pause: pause, Paused: on.Plan.Load.Off, Timeout: sys.TestsTimeout(), Recovery: on.recovery(),
 		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: c.wasSettling, Timeouts: o.Timeouts,
 		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service, SuiteWatcher: o.SuiteWatcher,
-		Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting, IgnoredTests: o.IgnoredTests,
+		OneTest: sys.Tests.OneTest, Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting, IgnoredTests: o.IgnoredTests,
 	})
 	if err != nil {
 		return nil, errors.Join(err, c.file.Close(), c.host.Close())
@@ -150,7 +150,7 @@ func (c *Commands) countPass(x runfolder.Execution) {
 	if x.Outcome != runfolder.Succeeded {
 		return
 	}
-	if x.Suite {
+	if x.Suite && x.Test == "" {
 		c.o.Steady.notePass()
 	}
 	if system.HasSuite(c.on.Stage.System) || !isRepeated(x.Kind) {

@@ -152,14 +152,14 @@ func (s *Steady) Learn(ctx context.Context) error {
 	return s.Write()
 }
 
-// Before ends the learning if a step begins the first fault, or ends a round without any.
+// Before ends the learning if a step begins the first fault, ends a round without any, or replaces the load with single tests.
 func (s *Steady) Before(ctx context.Context, st *plan.Step) error {
 	_, begins := st.Action.(stage.Fault)
 	if s != nil && begins && s.faulted {
 		now, _ := s.look()
 		s.tracker.NoteFault(now)
 	}
-	if s == nil || s.faulted || !(begins || IsSkip(st) || plan.IsCheckpoint(*st)) {
+	if s == nil || s.faulted || !(begins || IsSkip(st) || plan.IsCheckpoint(*st) || plan.RunsEachTest(st)) {
 		return nil
 	}
 	if s.hasAwaitBehind(st) {

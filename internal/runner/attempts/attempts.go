@@ -34,9 +34,12 @@ type Attempts struct {
 	// Step carries out a step as the timeline does.
 	Step func(context.Context, *plan.Step) error
 
-	baseline *attempt.Baseline // nil until the first attempt
-	calm     suite.Study
-	isStuck  bool // the suite has not passed within the time for recovery
+	whole      *attempt.Baseline // nil until the first attempt
+	ofTests    map[string]*attempt.Baseline
+	needsSuite map[string]bool // the tests that have passed alone, but not again
+	calmRuns   map[string]int  // of each test, and of the suite for ""
+	calm       suite.Study
+	isStuck    bool // the suite has not passed within the time for recovery
 }
 
 // course is one attempt while it is made.
@@ -45,29 +48,39 @@ type course struct {
 	step   *plan.Step
 	record attempt.Record
 	lasted time.Duration // how long the last run with the fault went on after that
+
+	baseline     *attempt.Baseline
+	hasLeftovers bool // a test that ran alone may have left data that only another removes
 }
 
 // Rest lets the load come to an end.
 func (a *Attempts) Rest(ctx context.Context) error {
 	a.Commands.Pause()
-	if err := a.Commands.Drain(ctx); err != nil || a.baseline != nil {
+	if err := a.Commands.Drain(ctx); err != nil || a.whole != nil {
 		return err
 	}
 	if a.Recorder.baseline().HasJobs() {
 		_ = sleep.For(ctx, usualTail)
 	}
-	a.baseline = a.Recorder.baseline()
+	a.whole = a.Recorder.baseline()
+	a.ofTests = map[string]*attempt.Baseline{}
+	a.needsSuite = map[string]bool{}
+	a.calmRuns = map[string]int{}
 	a.calm = suite.Study{Calm: a.Commands.FirstTries()}
 	return ctx.Err()
 }
 
 // Make makes the attempt of a step, after Rest.
 func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, error) {
-	c := &course{Attempts: a, step: st}
+	c := &course{Attempts: a, step: st, baseline: a.whole}
 	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then}
-	c.record.HasJobs = a.Recorder.holds(func(*attempt.Traffic) bool { return a.baseline.HasBackground() })
+	c.record.HasJobs = a.Recorder.holds(func(*attempt.Traffic) bool { return a.whole.HasBackground() })
 	a.isStuck = a.isStuck && !a.Recorder.hasPassed()
+	c.chooseTest(ctx)
 	err := c.makeRuns(ctx)
+	if err == nil && c.record.IsStuck && c.record.Test != "" {
+		c.recoverWithSuite(ctx)
+	}
 	if ctx.Err() != nil {
 		return attempt.Undecided, ctx.Err()
 	}
@@ -75,6 +88,7 @@ func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, er
 	a.Commands.NoteAttempt(c.record)
 	outcome := c.record.Decide(a.calm).Outcome
 	a.calm = a.calm.With(c.record.CalmTries())
+	a.calmRuns[c.record.Test] += len(c.record.CalmTries())
 	return outcome, err
 }
 
@@ -97,7 +111,7 @@ func (c *course) makeRuns(ctx context.Context) error {
 
 func (c *course) decide() attempt.Verdict {
 	v := c.record.Decide(c.calm)
-	made := len(c.calm.Calm) - len(c.Commands.FirstTries()) + len(c.record.CalmTries())
+	made := c.calmRuns[c.record.Test] + len(c.record.CalmTries())
 	mayBeFlake := v.Needs == "" && (v.Outcome == attempt.Wrong || v.Outcome == attempt.Odd)
 	if c.SeeksFlakes && mayBeFlake && made < attempt.CalmRuns {
 		v.Needs = attempt.Calm
@@ -125,7 +139,7 @@ func (c *course) runCalmly(ctx context.Context, role attempt.Role) {
 
 func (c *course) runSuite(ctx context.Context, role attempt.Role) attempt.Run {
 	afterPass := c.Recorder.hasPassed()
-	x := c.Commands.RunSuiteOnce(ctx)
+	x := c.Commands.RunTest(ctx, c.record.Test)
 	return attempt.Run{Role: role, Execution: x.Number, Try: x.Seen, Passed: x.Outcome == runfolder.Succeeded, AfterPass: afterPass}
 }
 

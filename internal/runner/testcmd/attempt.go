@@ -1,8 +1,6 @@
 package testcmd
 
 import (
-	"context"
-
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
@@ -13,12 +11,6 @@ type SuiteWatcher interface {
 	BeginSuite()
 	// EndSuite takes the requests that are still without a reply.
 	EndSuite(hasPassed bool, open []request.Record)
-}
-
-// RunSuiteOnce runs the suite for an attempt. The load must be drained.
-func (c *Composer) RunSuiteOnce(ctx context.Context) runfolder.Execution {
-	x, _ := c.ExperimentWithSuite(ctx)
-	return x
 }
 
 // NoteAttempt records one that has ended.

@@ -43,6 +43,7 @@ type Options struct {
 	Destructive bool // an eventually_ command is not repeated for the time of Recovery
 
 	Suite    string // a line for the shell that runs the user's tests
+	OneTest  string // the same for a single test; "": variables choose it
 	SuiteDir string // where it runs
 	// SuiteService runs in place of that line, unless it is nil. It sees Dir.
 	SuiteService *host.Job
@@ -80,6 +81,7 @@ type Composer struct {
 	suiteTime    time.Duration // of a run without faults
 	firstTries   []suite.Try   // of TrySuite, from its first pass on
 	killSuite    func()
+	singles      singles
 
 	starting sync.Mutex // a host starts one process at a time, and executions are recorded in the order of their numbers
 	started  int        // guarded by starting

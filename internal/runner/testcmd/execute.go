@@ -43,6 +43,9 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
 	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, logs: logs, work: c.o.Dir.Path(runfolder.CommandsWork)}
+	if command.test != "" {
+		results.reader = &c.singles.results
+	}
 	if command.Suite && c.o.SuiteService != nil {
 		on = renewed(c.o.SuiteService)
 		results.written = c.o.SuiteService.Written
@@ -70,6 +73,9 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		if code := p.End().Code; (code == 126 || code == 127) && slices.ContainsFunc(x.Last, cannotStart.MatchString) {
 			x.Outcome = runfolder.NotStarted
 		}
+	}
+	if x.Test != "" && x.Outcome == runfolder.NotStarted { // the whole suite takes its place
+		x.Outcome = runfolder.Failed
 	}
 	if x.To = record.Monotonic(); x.Outcome != runfolder.Succeeded && hasEnded(gone) {
 		x.Outcome, x.How = runfolder.Killed, "ended with its service"
@@ -127,6 +133,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 		Number: c.started, Command: command.Command, Seed: rand.New(rand.NewPCG(c.o.Seed, uint64(1+c.started))).Uint32(), From: record.Monotonic(),
 	}
 	x.Round = c.presentRound()
+	x.Test = command.test
 	c.started++
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	work := c.o.Dir.Path(runfolder.CommandsWork)
@@ -138,7 +145,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program(), "WHITEWATER_SERVED=" + c.meter.path}
 	process := host.Command{Program: command.Path} // a service has its own folder
 	if command.Suite {
-		process = c.o.suiteProcess(work)
+		process = c.suiteProcess(work, command.test)
 	} else if command.Service == "" {
 		process.Dir = work
 		process.Env = []string{"PWD=" + work}

@@ -25,6 +25,7 @@ const (
 type Command struct {
 	runfolder.Command
 	Path string // as its host knows it
+	test string // see [runfolder.Execution]
 }
 
 // Template is a set of commands that can run together.

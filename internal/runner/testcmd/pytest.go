@@ -6,10 +6,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-)
 
-// pytestOptions is the variable from which pytest takes further options.
-const pytestOptions = "PYTEST_ADDOPTS"
+	"whitewater/internal/runner/onetest"
+)
 
 // pytestReport is the name of the report that the harness asks for.
 const pytestReport = "whitewater-pytest.xml"
@@ -24,7 +23,7 @@ func pytestEnv(options, line, dir, work string) []string {
 		return nil
 	}
 	path := strings.ReplaceAll(filepath.Join(work, pytestReport), "'", `'"'"'`)
-	return []string{pytestOptions + "=" + strings.TrimSpace("--junitxml='"+path+"' -rfER "+options)}
+	return []string{onetest.PytestOptions + "=" + strings.TrimSpace("--junitxml='"+path+"' -rfER "+options)}
 }
 
 // pytestSettings returns the files that pytest may read for a line: those in and above each path that the line may name.

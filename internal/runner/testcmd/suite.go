@@ -34,13 +34,17 @@ func IsUnfitSuite(err error) bool {
 
 // runSuite runs the suite once, as one of [runfolder.SuiteCommand]. "late" is the cause with which it is killed after "limit".
 func (c *Composer) runSuite(ctx context.Context, as runfolder.CommandKind, limit time.Duration, late error) runfolder.Execution {
+	return c.runAsSuite(ctx, Command{Command: runfolder.SuiteCommand(as)}, limit, late)
+}
+
+func (c *Composer) runAsSuite(ctx context.Context, command Command, limit time.Duration, late error) runfolder.Execution {
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, late)
 	defer cancel()
 	c.tape.begin()
 	if c.o.SuiteWatcher != nil {
 		c.o.SuiteWatcher.BeginSuite()
 	}
-	x := c.execute(ctx, Command{Command: runfolder.SuiteCommand(as)}, 0, nil)
+	x := c.execute(ctx, command, 0, nil)
 	if c.o.SuiteWatcher != nil {
 		c.o.SuiteWatcher.EndSuite(x.Outcome == runfolder.Succeeded, c.openRequests())
 	}
@@ -152,7 +156,7 @@ func (c *Composer) FirstTries() []suite.Try { return slices.Clone(c.firstTries) 
 
 // ExperimentWithSuite runs the suite once for a study, while nothing else runs. It also returns the writes of that try.
 func (c *Composer) ExperimentWithSuite(ctx context.Context) (runfolder.Execution, []suite.Write) {
-	x := c.runSuite(ctx, runfolder.ParallelDriver, 2*c.suiteLimit(), context.Canceled) // all its tests may wait in vain
+	x := c.RunTest(ctx, "")
 	_, writes := c.tape.end()
 	return x, writes
 }

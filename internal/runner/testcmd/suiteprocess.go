@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/runner/onetest"
 )
 
 func (o Options) hasSuite() bool { return o.Suite != "" || o.SuiteService != nil }
@@ -28,19 +29,37 @@ type brokenHost struct {
 // Start hides the kind of the error, which says nothing about the command.
 func (h brokenHost) Start(host.Command) (host.Process, error) { return nil, errors.New(h.why.Error()) }
 
-// suiteProcess returns the command that runs the suite once. "work" is the working folder of the test commands.
-func (o Options) suiteProcess(work string) host.Command {
-	s := o.SuiteService
-	if s == nil {
-		env := pytestEnv(os.Getenv(pytestOptions), o.Suite, o.SuiteDir, work)
-		return host.Command{Program: "/bin/sh", Args: []string{"-c", o.Suite}, Dir: o.SuiteDir, Env: append(env, "PWD="+o.SuiteDir)}
+// suiteProcess returns the command that runs a test, or the suite for "". "work" is the working folder of the test commands.
+func (c *Composer) suiteProcess(work, test string) host.Command {
+	line, dir, inherited := c.o.Suite, c.o.SuiteDir, os.Environ()
+	p := host.Command{Program: "/bin/sh", Args: []string{"-c", line}, Dir: dir, Env: []string{"PWD=" + dir}}
+	if s := c.o.SuiteService; s != nil {
+		line = strings.Join(s.Words, " ")
+		dir = s.Dir
+		inherited = nil
+		p = host.Command{Program: s.Words[0], Args: s.Words[1:], Env: slices.Clone(s.Env), Main: true}
 	}
-	options := ""
-	for _, variable := range s.Env { // the last one counts
-		if value, ok := strings.CutPrefix(variable, pytestOptions+"="); ok {
-			options = value
+	if test != "" && test != allByName && c.o.OneTest != "" {
+		line = c.o.OneTest
+		p.Program = "/bin/sh"
+		p.Args = []string{"-c", line}
+	}
+	usual := func(name string) string { return valueIn(slices.Concat(inherited, p.Env), name) }
+	p.Env = append(p.Env, pytestEnv(usual(onetest.PytestOptions), line, dir, work)...)
+	if test == allByName {
+		p.Env = append(p.Env, onetest.NamingEnv(usual)...)
+	} else if test != "" {
+		p.Env = append(p.Env, c.singles.selector.Env(test, usual)...)
+	}
+	return p
+}
+
+// valueIn returns the last value of a variable, which is the one that counts.
+func valueIn(env []string, name string) string {
+	for _, variable := range slices.Backward(env) {
+		if value, is := strings.CutPrefix(variable, name+"="); is {
+			return value
 		}
 	}
-	env := pytestEnv(options, strings.Join(s.Words, " "), s.Dir, work)
-	return host.Command{Program: s.Words[0], Args: s.Words[1:], Env: slices.Concat(s.Env, env), Main: true}
+	return ""
 }

@@ -33,7 +33,7 @@ func AddSecretsOfTests(s *system.System, envFiles []string) error {
 	}
 	shell := types.NewMapping(os.Environ())
 	for name, value := range shell {
-		if strings.Contains(s.Tests.Suite, "$"+name) || strings.Contains(s.Tests.Suite, "${"+name) {
+		if strings.Contains(linesOfSuite(s), "$"+name) || strings.Contains(linesOfSuite(s), "${"+name) {
 			note(name, secret.Of(name, value))
 		} else {
 			note(name, secret.OfInherited(name, value))
@@ -60,7 +60,7 @@ func AddSecretsOfTests(s *system.System, envFiles []string) error {
 // warnOfSecretsInSuite names the variables whose secrets stay visible, because the user's shell has put them into the line of the suite.
 func warnOfSecretsInSuite(s *system.System, shell types.Mapping) {
 	const shortest = 10 // a password such as "postgres" may be there by chance
-	line := secret.New(s.Secrets).Hide(s.Tests.Suite)
+	line := secret.New(s.Secrets).Hide(linesOfSuite(s))
 	isShown := func(value string) bool {
 		return len(value) >= shortest && strings.Contains(line, value) && !namesFile(value)
 	}
@@ -70,3 +70,5 @@ func warnOfSecretsInSuite(s *system.System, shell types.Mapping) {
 		}
 	}
 }
+
+func linesOfSuite(s *system.System) string { return s.Tests.Suite + "\n" + s.Tests.OneTest }

@@ -16,7 +16,7 @@ const startTime = 100 * time.Millisecond
 // test gets a new identifier in each run.
 type test func(id string) error
 
-// runSuite runs all tests of a suite in their order, and leaves JUnit XML.
+// runSuite runs all tests of a suite in their order, or that of the variable ONLY, and leaves JUnit XML.
 func runSuite(name string) error {
 	tests, exists := suites()[name]
 	if !exists {
@@ -26,6 +26,9 @@ func runSuite(name string) error {
 	var failures error
 	report := "<testsuite>"
 	for n, run := range tests {
+		if only := os.Getenv("ONLY"); only != "" && only != fmt.Sprintf("test_%c", 'a'+n) {
+			continue
+		}
 		began := time.Now()
 		err := run(newID())
 		report += fmt.Sprintf(`<testcase name="test_%c" time="%.3f">`, 'a'+n, time.Since(began).Seconds())

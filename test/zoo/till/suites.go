@@ -23,7 +23,12 @@ func suites() map[string][]test {
 	job := func(route string) test { return steps(shop.post(route), shop.awaitJob, chargedOnce) }
 	unchecked := shop.post("/tickets")
 	alwaysFails := lookElsewhere(chargedOnce)
+	shared := newID()
+	withSharedID := func(run test) test { return func(string) error { return run(shared) } }
 	return map[string][]test{
+		"long":                  {shop.post("/renewals"), buy("/orders"), buy("/renewals"), dawdle},
+		"long-and-sound":        {buy("/orders"), withSharedID(shop.post("/gifts")), withSharedID(chargedOnce), dawdle},
+		"long-with-a-pair":      {withSharedID(shop.post("/renewals")), withSharedID(chargedOnce), dawdle},
 		"one-route-retries":     {buy("/orders"), buy("/gifts"), buy("/renewals"), buy("/fees")},
 		"one-test-counts":       {unchecked, unchecked, buy("/tickets"), unchecked},
 		"count-through-service": {steps(shop.post("/tickets"), shop.hasOneCharge("/statements/"))},
@@ -39,6 +44,12 @@ func suites() map[string][]test {
 		"skipped":               {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
 		"flaky":                 {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
 	}
+}
+
+// dawdle makes a suite so long that a checklist runs single tests.
+func dawdle(string) error {
+	time.Sleep(3 * time.Second)
+	return nil
 }
 
 func (p peer) post(route string) test {

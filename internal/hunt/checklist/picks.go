@@ -1,0 +1,167 @@
+package checklist
+
+import (
+	"cmp"
+	"slices"
+
+	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
+	"whitewater/internal/runfolder"
+)
+
+// MostOccurrences is at how many occurrences of a site a masked fault is made.
+const MostOccurrences = 16
+
+// Pick is an occurrence of a site: the nth in a test, or in the whole suite.
+type Pick struct {
+	Test string `json:"test,omitempty"`
+	Nth  int    `json:"nth"`
+	// IsOnly means that the test makes this request at no other site.
+	IsOnly bool `json:"only,omitempty"`
+}
+
+// Pick returns where the nth attempt at a site is made.
+func (i Item) Pick(s Site, nth int) Pick {
+	if at := slices.Index(i.Sites, s); 0 <= at && at < len(i.Picks) && nth <= len(i.Picks[at]) {
+		return i.Picks[at][nth-1]
+	}
+	return Pick{Nth: nth}
+}
+
+// picksOf returns those of each site; nil if the item meets the whole suite. A power loss does, so that it can lose any kind of write.
+func (r *Reach) picksOf(i Item) (all [][]Pick) {
+	switch {
+	case r == nil, !i.IsAttempt(), i.Kind == Power:
+		return nil
+	case i.Sites[0].Request == "":
+		return r.busiestAt(i)
+	}
+	for _, site := range i.Sites {
+		times := r.timesByTest(i.At(site), site)
+		anywhere := r.timesByTest(i.At(site), Site{Finds: site.Finds})
+		picks := r.picksAt(site, times)
+		for at, p := range picks {
+			n := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return t.Name == p.Test })
+			picks[at].IsOnly = n >= 0 && times[n] == anywhere[n]
+		}
+		all = append(all, picks)
+	}
+	return all
+}
+
+// busiestAt picks the test with the most kinds of requests at the service or the link of an item.
+func (r *Reach) busiestAt(i Item) [][]Pick {
+	kinds := make([]int, len(r.tests))
+	for one, u := range r.survey.routes {
+		if one.from != i.Service && one.to != i.Service && one.link != routeOf(i.Aim).link {
+			continue
+		}
+		isCounted := map[int]bool{}
+		for _, o := range u.occurrences {
+			if !isCounted[o.run] && !r.isNeeded[o.run] {
+				isCounted[o.run] = true
+				kinds[o.run]++
+			}
+		}
+	}
+	most := slices.Max(kinds)
+	if most == 0 {
+		return nil
+	}
+	return [][]Pick{{{Test: r.tests[slices.Index(kinds, most)].Name, Nth: 1}}}
+}
+
+// timesByTest counts the occurrences of a site as a trap does. It leaves out the tests in which the request has never done any work.
+func (r *Reach) timesByTest(i Item, site Site) []int {
+	times := make([]int, len(r.tests))
+	u := r.survey.routes[routeOf(i.Aim)]
+	if u == nil {
+		return times
+	}
+	hasWork := make([]bool, len(r.tests))
+	for _, o := range u.occurrences {
+		isInCall := site.Call == "" || site.Call == r.survey.calls[o.call] || (site.Call == trap.Background && o.call == request.NoCall)
+		if isInCall && o.isAimedAt(i.Aim, i.Writes, site.Finds) {
+			times[o.run]++
+			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)
+		}
+	}
+	for n, has := range hasWork {
+		if !has {
+			times[n] = 0
+		}
+	}
+	return times
+}
+
+// picksAt begins with the first test that reaches a site. The others are for a masked fault, which only some tests can notice.
+func (r *Reach) picksAt(site Site, times []int) (picks []Pick) {
+	for n, t := range r.tests {
+		if t.RunsAlone && times[n] > 0 && len(picks) == 0 {
+			for nth := range min(times[n], max(1, site.InCall)) {
+				picks = append(picks, Pick{Test: t.Name, Nth: nth + 1})
+			}
+		}
+	}
+	if len(picks) == 0 {
+		return nil
+	}
+	for _, p := range r.occurrences(site, times) {
+		if len(picks) < MostOccurrences && !slices.Contains(picks, p) {
+			picks = append(picks, p)
+		}
+	}
+	return picks
+}
+
+// occurrences returns all of a site. Each kind of test comes once before any comes again.
+func (r *Reach) occurrences(site Site, times []int) (all []Pick) {
+	type ranked struct {
+		Pick
+		rank int
+	}
+	unplaced := site.Times // those of tests that have failed alone before they got there
+	for _, n := range times {
+		unplaced -= n
+	}
+	var list []ranked
+	for n, t := range r.tests {
+		count := times[n]
+		if !t.RunsAlone && unplaced > 0 {
+			count += unplaced
+			unplaced = 0
+		}
+		for nth := 1; nth <= count; nth++ {
+			one := ranked{Pick{Test: t.Name, Nth: nth}, nth}
+			if r.isNeeded[n] {
+				one.Pick = Pick{Nth: min(len(list)+1, site.Times)}
+			} else if r.isTwin[n] {
+				one.rank += MostOccurrences
+			}
+			list = append(list, one)
+		}
+	}
+	slices.SortStableFunc(list, func(a, b ranked) int { return cmp.Compare(a.rank, b.rank) })
+	for _, one := range list {
+		all = append(all, one.Pick)
+	}
+	return all
+}
+
+// withPicks gives the items their tests. A site then has the occurrences of these, which may differ from those of the whole suite.
+func (r *Reach) withPicks(items []Item) []Item {
+	for n, i := range items {
+		items[n].Picks = r.picksOf(i)
+		for at, picks := range items[n].Picks {
+			site := &i.Sites[at]
+			switch {
+			case len(picks) == 0, len(picks) == MostOccurrences:
+			case len(picks) < site.Times, slices.ContainsFunc(picks, Pick.isInSuite) && !i.Kind.is(Series, Held, Paused, LateLogin):
+				site.Times = len(picks)
+			}
+		}
+	}
+	return items
+}
+
+func (p Pick) isInSuite() bool { return p.Test == "" }

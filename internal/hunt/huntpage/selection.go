@@ -1,0 +1,28 @@
+package huntpage
+
+import (
+	"fmt"
+
+	"whitewater/internal/runfolder"
+)
+
+// describeSelection says which tests meet a fault; "" for a short suite.
+func describeSelection(s runfolder.Selection) string {
+	if s.WhyNot != "" {
+		return "the list would be faster with one test for each fault. It runs the whole suite, because " + headline(s.WhyNot)
+	}
+	if len(s.Tests) == 0 {
+		return ""
+	}
+	var others []string
+	for _, t := range s.Tests {
+		if !t.RunsAlone {
+			others = append(others, t.Name)
+		}
+	}
+	text := fmt.Sprintf("%d of %s run alone, so a fault meets only a test that reaches it", len(s.Tests)-len(others), count(len(s.Tests), "test"))
+	if len(others) > 0 {
+		text += "; these need the whole suite, which is slower: " + line(firstFew(others))
+	}
+	return text
+}

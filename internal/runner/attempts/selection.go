@@ -1,0 +1,121 @@
+package attempts
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+	"whitewater/pkg/harness/record"
+)
+
+// firstTests is how many tests run alone until one must have shown that this works and saves time.
+const firstTests = 5
+
+const addCommand = "give --one-test a command that runs only the test $WHITEWATER_TEST"
+
+// RunEachTest runs each test alone, after Rest, and records which can. A checklist learns from their requests which test reaches which site.
+func (a *Attempts) RunEachTest(ctx context.Context) error {
+	c := &course{Attempts: a, baseline: a.whole}
+	s := c.runEach(ctx)
+	c.record.Test = ""
+	if c.hasLeftovers {
+		c.runCalmly(ctx, attempt.Recovery)
+	}
+	if c.hasLeftovers && !c.awaitPass(ctx, 0) {
+		s = runfolder.Selection{IsSpoiled: true, WhyNot: "the suite failed after its tests had run alone: let each test make and remove its own data"}
+	}
+	if ctx.Err() == nil {
+		a.Commands.NoteSelection(s)
+	}
+	return ctx.Err()
+}
+
+func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
+	selector := c.Commands.Selector(ctx)
+	switch {
+	case !slices.ContainsFunc(c.Commands.FirstTries(), func(t suite.Try) bool { return t.Legible }):
+		return runfolder.Selection{WhyNot: "its calls cannot be read: turn TLS off, or choose fewer tests"}
+	case len(selector.Tests) == 0:
+		return runfolder.Selection{WhyNot: "it names no tests: let it write JUnit XML into $WHITEWATER_WORK"}
+	case len(selector.Tests) == 1:
+		return runfolder.Selection{WhyNot: "it is a single test: split that"}
+	case !selector.MayWork():
+		return runfolder.Selection{WhyNot: "only pytest and `go test` are known to the harness: " + addCommand}
+	}
+	pays := false
+	for n, name := range selector.Tests {
+		x := c.Commands.RunTest(ctx, name)
+		c.awaitJobs(ctx, usualTail)
+		isAlone := x.Outcome == runfolder.Succeeded && selector.IsSelection(name, x.Seen.Passed)
+		isIgnored := len(x.Seen.Passed) >= len(selector.Tests)
+		s.Tests = append(s.Tests, runfolder.SingleTest{Name: name, From: x.From, To: record.Monotonic(), RunsAlone: isAlone})
+		pays = pays || (isAlone && 2*time.Duration(x.To-x.From) < c.Commands.SuiteTime())
+		isHopeless := !pays && (isIgnored || n+1 == min(firstTests, len(selector.Tests)))
+		c.hasLeftovers = c.hasLeftovers || (!isIgnored && (!isAlone || isHopeless))
+		if isHopeless || ctx.Err() != nil {
+			return runfolder.Selection{WhyNot: whyNot(x, isAlone)}
+		}
+	}
+	return s
+}
+
+// whyNot takes the last of the first tests.
+func whyNot(x runfolder.Execution, isAlone bool) string {
+	switch {
+	case isAlone:
+		return "one test takes over half as long as all: make the runner start faster"
+	case x.Outcome != runfolder.Succeeded:
+		return fmt.Sprintf("%q failed alone (%s): make the tests independent, or %s", x.Test, cmp.Or(x.Said, x.How), addCommand)
+	case len(x.Seen.Passed) == 0:
+		return fmt.Sprintf("no test was reported when %q was chosen: %s, and writes the same report", x.Test, addCommand)
+	}
+	return fmt.Sprintf("other tests ran when %q was chosen: %s", x.Test, addCommand)
+}
+
+// chooseTest narrows the attempt to the test of its step, if that passes alone on this system.
+func (c *course) chooseTest(ctx context.Context) {
+	test := c.step.Test
+	if test == "" || c.isStuck || c.needsSuite[test] || !c.Commands.CanSelect(ctx, test) {
+		return
+	}
+	c.record.Test = test
+	if c.ofTests[test] == nil {
+		c.learnTest(ctx)
+	}
+	if c.ofTests[test] == nil {
+		c.record.Test = ""
+		return
+	}
+	c.baseline = c.ofTests[test]
+	c.record.HasJobs = c.record.HasJobs || c.baseline.HasJobs() // among parallel tests, a job seems to belong to a call
+}
+
+// learnTest runs the test of the attempt without a fault, for its baseline.
+func (c *course) learnTest(ctx context.Context) {
+	c.runCalmly(ctx, attempt.Recovery)
+	hasPassed := c.awaitPass(ctx, 0)
+	last := &c.record.Runs[len(c.record.Runs)-1]
+	if !hasPassed || !c.Commands.Selector(ctx).IsSelection(c.record.Test, last.Try.Passed) {
+		return
+	}
+	last.Role = attempt.Calm
+	c.Recorder.look(func(t *attempt.Traffic) { c.ofTests[c.record.Test] = c.whole.OfPart(t) })
+}
+
+// recoverWithSuite takes an attempt whose test has not passed again. It may only need another test to tidy up after it.
+func (c *course) recoverWithSuite(ctx context.Context) {
+	test := c.record.Test
+	c.record.Test = ""
+	c.baseline = c.whole
+	if c.awaitPass(ctx, 0) {
+		c.needsSuite[test] = true
+		c.isStuck = false
+		c.record.IsStuck = false
+	}
+	c.record.Test = test
+}

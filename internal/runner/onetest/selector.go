@@ -1,0 +1,98 @@
+package onetest
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// The variables from which runners take further options.
+const (
+	PytestOptions = "PYTEST_ADDOPTS"
+	goOptions     = "GOFLAGS"
+)
+
+// mostBytes keeps a variable below the limit of Linux, which is 128 KiB.
+const mostBytes = 100 << 10
+
+// Selector chooses among the tests of a suite.
+type Selector struct {
+	Tests      []string // all that the user's command runs
+	HasCommand bool     // the user has one for a single test
+}
+
+var goName = regexp.MustCompile(`^(Test|Example|Fuzz)[\pL\d_]*$`)
+
+func (s Selector) areAll(is func(test string) bool) bool {
+	return len(s.Tests) > 0 && !slices.ContainsFunc(s.Tests, func(test string) bool { return !is(test) })
+}
+
+func isOfPytest(test string) bool { return strings.Contains(test, ".py::") }
+
+// MayWork reports whether there is a way to try.
+func (s Selector) MayWork() bool {
+	return len(s.Tests) > 1 && (s.HasCommand || s.areAll(isOfPytest) || s.areAll(goName.MatchString))
+}
+
+// Env returns the variables that choose a test. "usual" gives those of the whole suite.
+func (s Selector) Env(test string, usual func(name string) string) []string {
+	env := []string{"WHITEWATER_TEST=" + test, "WHITEWATER_TEST_PATTERN=" + patternOf(test)}
+	switch {
+	case s.HasCommand:
+		return env
+	case isOfPytest(test):
+		return append(env, withOptions(PytestOptions, s.forPytest(test), usual))
+	}
+	return append(env, withOptions(goOptions, s.forGo(test), usual))
+}
+
+// NamingEnv returns the variables that make "go test" name its tests.
+func NamingEnv(usual func(name string) string) []string {
+	return []string{withOptions(goOptions, []string{"-v"}, usual)}
+}
+
+// withOptions puts the user's own options last, where they win.
+func withOptions(name string, options []string, usual func(string) string) string {
+	return name + "=" + strings.TrimSpace(strings.Join(options, " ")+" "+usual(name))
+}
+
+// patternOf returns a regular expression for a test. Some runners match it against the name with its groups in front, and Vitest
+// writes " > " between these only in its report.
+func patternOf(test string) string {
+	return "(^| )" + strings.ReplaceAll(regexp.QuoteMeta(test), " > ", " (> )?") + "$"
+}
+
+// forPytest leaves the other tests out, because a -k would replace that of the user. The option takes the beginning of a name, so a few
+// short ones cover all. A test whose name begins that of the chosen one runs, too.
+func (s Selector) forPytest(test string) (options []string) {
+	chosen := []rune(test)
+	for _, name := range s.Tests {
+		other := []rune(name)
+		shared := 0
+		for shared < min(len(chosen), len(other)) && chosen[shared] == other[shared] {
+			shared++
+		}
+		if shared < len(other) {
+			options = append(options, "--deselect='"+strings.ReplaceAll(string(other[:shared+1]), "'", `'"'"'`)+"'")
+		}
+	}
+	slices.Sort(options)
+	return slices.Compact(options)
+}
+
+// forGo says it in two ways, because a -run or a -skip of the user replaces one.
+func (s Selector) forGo(test string) []string {
+	options := []string{"-v", "-run=^" + test + "$"}
+	others := strings.Join(slices.DeleteFunc(slices.Clone(s.Tests), func(other string) bool { return other == test }), "|")
+	if len(others) < mostBytes {
+		options = append(options, "-skip=^("+others+")$")
+	}
+	return options
+}
+
+// IsSelection reports whether some tests that have run stand for a chosen one. A few others may have a similar name, but each must be
+// one that the user's own filter lets through.
+func (s Selector) IsSelection(test string, ran []string) bool {
+	isForeign := func(other string) bool { return !slices.Contains(s.Tests, other) }
+	return slices.Contains(ran, test) && len(ran) < len(s.Tests) && !slices.ContainsFunc(ran, isForeign)
+}

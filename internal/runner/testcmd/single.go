@@ -1,0 +1,62 @@
+package testcmd
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/runner/onetest"
+)
+
+// allByName stands for the whole suite, in a run that makes "go test" name its tests.
+const allByName = "*"
+
+// singles is what the composer knows about single tests.
+type singles struct {
+	selector *onetest.Selector // nil until it is needed
+	results  suite.Reader      // their output may have another form than that of the suite
+	times    map[string]time.Duration
+}
+
+// Selector returns the tests of the suite. The load must be drained, because the first call may run it.
+func (c *Composer) Selector(ctx context.Context) onetest.Selector {
+	if c.singles.selector != nil {
+		return *c.singles.selector
+	}
+	last := c.firstTries[len(c.firstTries)-1]
+	c.singles.times = map[string]time.Duration{}
+	c.singles.results.Ignore(last.Ignored...)
+	if len(last.Passed) == 0 && c.results.IsOfGoTest() {
+		last = c.RunTest(ctx, allByName).Seen
+	}
+	c.singles.selector = &onetest.Selector{Tests: last.Passed, HasCommand: c.o.OneTest != ""}
+	return *c.singles.selector
+}
+
+// CanSelect reports whether RunTest can be tried with a name.
+func (c *Composer) CanSelect(ctx context.Context, test string) bool {
+	s := c.Selector(ctx)
+	return s.MayWork() && slices.Contains(s.Tests, test)
+}
+
+// RunTest runs one test of Selector, or the whole suite for "". The load must be drained.
+func (c *Composer) RunTest(ctx context.Context, test string) runfolder.Execution {
+	limit := c.suiteLimit()
+	usual, isKnown := c.singles.times[test]
+	if isKnown {
+		limit = 3*usual + c.o.Recovery
+	}
+	command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: test}
+	x := c.runAsSuite(ctx, command, 2*limit, context.Canceled) // all its tests may wait in vain
+	if test != "" && !isKnown && x.Outcome == runfolder.Succeeded {
+		c.singles.times[test] = time.Duration(x.To - x.From)
+	}
+	return x
+}
+
+// NoteSelection records what has become of each test alone.
+func (c *Composer) NoteSelection(s runfolder.Selection) {
+	c.write(runfolder.CommandsEntry{Selection: &s})
+}

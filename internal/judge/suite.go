@@ -129,7 +129,7 @@ func (u *userSuite) wasInterrupted(last runfolder.Execution) bool {
 	study := u.study()
 	for _, x := range slices.Backward(u.commands.suiteTries()) {
 		if x.Command != last.Command || hasSucceeded(x) {
-			return !isCleanPass(x, study)
+			return !isCleanPass(x, study) || u.ranSingleTestAfter(x)
 		}
 		hasOtherWords := study.OnlyTrips(last.Seen) && !study.OnlyTrips(x.Seen)
 		mayTrip := study.MayTrip(x.Seen) || study.MayTripUnseen(x.Seen)
@@ -138,6 +138,11 @@ func (u *userSuite) wasInterrupted(last runfolder.Execution) bool {
 		}
 	}
 	return u.commands.triesOf(last)[0].Answers.Refused > 0
+}
+
+// ranSingleTestAfter reports whether a test has since run without the others, which may tidy up after it.
+func (u *userSuite) ranSingleTestAfter(x runfolder.Execution) bool {
+	return slices.ContainsFunc(u.commands.Executions[x.Number:], func(later runfolder.Execution) bool { return later.Test != "" })
 }
 
 // doubtWithoutStudy judges by the run alone. That is for a run that has failed anyway, and for one that an earlier release has stored.

@@ -48,6 +48,9 @@ func (v Variant) Apply(sys *system.System) error {
 	} else if tests != "" {
 		sys.UseTests(tests)
 	}
+	if v.Suite != "" { // the line of the file is for another suite
+		sys.Tests.OneTest = ""
+	}
 	sys.Tests.Suite = cmp.Or(v.Suite, sys.Tests.Suite)
 	sys.Tests.OneTest = cmp.Or(v.OneTest, sys.Tests.OneTest)
 	if sys.Tests.OneTest != "" && !system.HasSuite(sys) {

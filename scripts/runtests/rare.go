@@ -37,6 +37,10 @@ func rareTests() rareList {
 			name: "the zoo's hidden writes", pattern: "^TestEffects$",
 			folders: []string{"test/zoo/effects_test.go", "test/zoo/desk", "internal/network/request", "internal/hunt/checklist"},
 		},
+		{
+			name: "the zoo's single tests", pattern: "^TestSelection$",
+			folders: []string{"test/zoo/selection_test.go", "test/zoo/till", "internal/runner", "internal/hunt"},
+		},
 		{name: "the probes of Linux", pattern: "^TestProbes$", folders: []string{"test/conformance", "internal/instrument"}},
 		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders", "examples/shop"}},
 		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},

@@ -131,7 +131,7 @@ func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 		return v.is(Missed, "")
 	case run.IsDisturbed:
 		return v.is(Undecided, "")
-	case run.Try.IsEmpty && len(run.Refusals) == 0:
+	case run.Try.IsEmpty && (len(run.Refusals) == 0 || run.Try.SkippedCount == 0): // tests may skip themselves after an error
 		return v.is(Odd, "so nothing has judged this fault")
 	case !wasKilled && len(v.Failures) == 0:
 		return v.is(Unnoticed, "")

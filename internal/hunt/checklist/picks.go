@@ -16,6 +16,8 @@ const MostOccurrences = 16
 type Pick struct {
 	Test string `json:"test,omitempty"`
 	Nth  int    `json:"nth"`
+	// InSuite is about which occurrence of the whole suite that is.
+	InSuite int `json:"in_suite"`
 	// IsOnly means that the test makes this request at no other site.
 	IsOnly bool `json:"only,omitempty"`
 }
@@ -25,8 +27,11 @@ func (i Item) Pick(s Site, nth int) Pick {
 	if at := slices.Index(i.Sites, s); 0 <= at && at < len(i.Picks) && nth <= len(i.Picks[at]) {
 		return i.Picks[at][nth-1]
 	}
-	return Pick{Nth: nth}
+	return Pick{Nth: nth, InSuite: nth}
 }
+
+// WithSuite returns the same occurrence in a run of all tests.
+func (p Pick) WithSuite() Pick { return Pick{Nth: p.InSuite, InSuite: p.InSuite} }
 
 // picksOf returns those of each site; nil if the item meets the whole suite. A power loss does, so that it can lose any kind of write.
 func (r *Reach) picksOf(i Item) (all [][]Pick) {
@@ -68,7 +73,7 @@ func (r *Reach) busiestAt(i Item) [][]Pick {
 	if most == 0 {
 		return nil
 	}
-	return [][]Pick{{{Test: r.tests[slices.Index(kinds, most)].Name, Nth: 1}}}
+	return [][]Pick{{{Test: r.tests[slices.Index(kinds, most)].Name, Nth: 1, InSuite: 1}}}
 }
 
 // timesByTest counts the occurrences of a site as a trap does. It leaves out the tests in which the request has never done any work.
@@ -94,37 +99,57 @@ func (r *Reach) timesByTest(i Item, site Site) []int {
 	return times
 }
 
+// placed is a pick with the index of its test.
+type placed struct {
+	Pick
+	test int
+}
+
 // picksAt begins with the first test that reaches a site. The others are for a masked fault, which only some tests can notice.
 func (r *Reach) picksAt(site Site, times []int) (picks []Pick) {
-	for n, t := range r.tests {
-		if t.RunsAlone && times[n] > 0 && len(picks) == 0 {
-			for nth := range min(times[n], max(1, site.InCall)) {
-				picks = append(picks, Pick{Test: t.Name, Nth: nth + 1})
-			}
-		}
-	}
-	if len(picks) == 0 {
+	all, shared := r.occurrences(site, times)
+	first := slices.IndexFunc(all, func(p placed) bool { return r.standsAlone(p.test) })
+	if first < 0 {
 		return nil
 	}
-	for _, p := range r.occurrences(site, times) {
-		if len(picks) < MostOccurrences && !slices.Contains(picks, p) {
-			picks = append(picks, p)
+	for _, p := range all[first:][:min(times[all[first].test], max(1, site.InCall))] {
+		picks = append(picks, p.Pick)
+	}
+	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })
+	for _, p := range all {
+		if r.isNeeded[p.test] {
+			p.Pick = p.WithSuite()
+		}
+		if len(picks) < MostOccurrences && !slices.Contains(picks, p.Pick) {
+			picks = append(picks, p.Pick)
 		}
 	}
 	return picks
 }
 
-// occurrences returns all of a site. Each kind of test comes once before any comes again.
-func (r *Reach) occurrences(site Site, times []int) (all []Pick) {
-	type ranked struct {
-		Pick
-		rank int
+// rank lets each kind of test come once before any comes again.
+func (r *Reach) rank(p placed, shared int) int {
+	rank := p.Nth
+	if p.Nth <= shared {
+		rank += MostOccurrences
 	}
+	if r.isTwin[p.test] && !r.isNeeded[p.test] {
+		rank += 2 * MostOccurrences
+	}
+	return rank
+}
+
+// occurrences returns all of a site in the suite's order. In each test, the first "shared" may be those of a fixture, which the whole
+// suite sets up only once.
+func (r *Reach) occurrences(site Site, times []int) (all []placed, shared int) {
 	unplaced := site.Times // those of tests that have failed alone before they got there
 	for _, n := range times {
 		unplaced -= n
 	}
-	var list []ranked
+	if unplaced < 0 {
+		shared = slices.Min(slices.DeleteFunc(slices.Clone(times), func(n int) bool { return n == 0 }))
+	}
+	inSuite := shared
 	for n, t := range r.tests {
 		count := times[n]
 		if !t.RunsAlone && unplaced > 0 {
@@ -132,20 +157,16 @@ func (r *Reach) occurrences(site Site, times []int) (all []Pick) {
 			unplaced = 0
 		}
 		for nth := 1; nth <= count; nth++ {
-			one := ranked{Pick{Test: t.Name, Nth: nth}, nth}
-			if r.isNeeded[n] {
-				one.Pick = Pick{Nth: min(len(list)+1, site.Times)}
-			} else if r.isTwin[n] {
-				one.rank += MostOccurrences
+			p := Pick{Test: t.Name, Nth: nth, InSuite: nth}
+			if nth > shared {
+				inSuite++
+				p.InSuite = inSuite
 			}
-			list = append(list, one)
+			p.InSuite = min(p.InSuite, site.Times)
+			all = append(all, placed{p, n})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b ranked) int { return cmp.Compare(a.rank, b.rank) })
-	for _, one := range list {
-		all = append(all, one.Pick)
-	}
-	return all
+	return all, shared
 }
 
 // withPicks gives the items their tests. A site then has the occurrences of these, which may differ from those of the whole suite.
@@ -155,8 +176,8 @@ func (r *Reach) withPicks(items []Item) []Item {
 		for at, picks := range items[n].Picks {
 			site := &i.Sites[at]
 			switch {
-			case len(picks) == 0, len(picks) == MostOccurrences:
-			case len(picks) < site.Times, slices.ContainsFunc(picks, Pick.isInSuite) && !i.Kind.is(Series, Held, Paused, LateLogin):
+			case len(picks) == 0, len(picks) >= MostOccurrences && site.Times > len(picks):
+			case site.Times > 1, slices.ContainsFunc(picks, Pick.isInSuite) && !i.Kind.is(Series, Held, Paused, LateLogin):
 				site.Times = len(picks)
 			}
 		}

@@ -54,6 +54,11 @@ func fileOf(t runfolder.SingleTest) string {
 	return ""
 }
 
+// standsAlone reports whether a test runs alone, and the next one does not need it.
+func (r *Reach) standsAlone(n int) bool {
+	return r.tests[n].RunsAlone && (!r.isNeeded[n] || r.tests[n+1].RunsAlone)
+}
+
 // TestTime returns how long a test takes alone, on average.
 func (r *Reach) TestTime() time.Duration {
 	return time.Duration(r.tests[len(r.tests)-1].To-r.tests[0].From) / time.Duration(len(r.tests))

@@ -179,6 +179,9 @@ func (r *round) survive() {
 		switch {
 		case one.judged != nil && one.judged.Outcome == attempt.Undecided:
 			one.task.retry(checklist.Outcome{Standing: checklist.Unjudged, Text: "the suite did not pass between its runs with this fault: raise `recovery`"})
+		case one.judged != nil && one.judged.Test == "" && one.Test != "" && one.Nth != one.task.pick().InSuite: // it has hit another test
+			one.task.needsSuite = true
+			one.task.release()
 		case !slices.ContainsFunc(r.Faults, one.IsMadeBy), one.IsAttempt() && (one.judged == nil || one.judged.Outcome == attempt.Missed):
 			r.retryMissed(one)
 		default:

@@ -34,6 +34,7 @@ type task struct {
 	checklist.Attempt
 	isRepeat   bool // of a fault that was masked
 	hasRepeats bool
+	needsSuite bool // its single test has not served
 	outcome    checklist.Outcome
 	tries      int // that have not made or not judged it
 	isBusy     bool
@@ -165,12 +166,13 @@ func (d *Driver) openTasks() iter.Seq[*task] {
 
 func (t *task) item() checklist.Item { return t.entry.At(t.Site) }
 
-// pick returns where the task is made. What has twice met nothing in a single test gets the whole suite.
+// pick returns where the task is made.
 func (t *task) pick() checklist.Pick {
-	if t.isLastTry() && t.wrong == nil {
-		return checklist.Pick{Nth: t.Nth}
+	p := t.entry.Pick(t.Site, t.Nth)
+	if t.needsSuite {
+		return p.WithSuite()
 	}
-	return t.entry.Pick(t.Site, t.Nth)
+	return p
 }
 
 func (t *task) isQuick() bool {
@@ -252,6 +254,7 @@ func (t *task) settle(o checklist.Outcome) {
 func (t *task) retry(last checklist.Outcome) {
 	t.release()
 	t.tries++
+	t.needsSuite = t.needsSuite || (t.isLastTry() && t.wrong == nil)
 	if t.wrong != nil {
 		last = checklist.Outcome{Standing: checklist.Unjudged, Text: t.wrong.Summary + "; no new system could confirm that: " + last.Text}
 		last.InDoubt = t.isDoubted

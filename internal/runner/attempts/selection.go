@@ -51,7 +51,7 @@ func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
 	for n, name := range selector.Tests {
 		x := c.Commands.RunTest(ctx, name)
 		c.awaitJobs(ctx, usualTail)
-		isAlone := x.Outcome == runfolder.Succeeded && selector.IsSelection(name, x.Seen.Passed)
+		isAlone := c.Commands.HasPassedAlone(name)
 		isIgnored := len(x.Seen.Passed) >= len(selector.Tests)
 		s.Tests = append(s.Tests, runfolder.SingleTest{Name: name, From: x.From, To: record.Monotonic(), RunsAlone: isAlone})
 		pays = pays || (isAlone && 2*time.Duration(x.To-x.From) < c.Commands.SuiteTime())
@@ -100,7 +100,7 @@ func (c *course) learnTest(ctx context.Context) {
 	c.runCalmly(ctx, attempt.Recovery)
 	hasPassed := c.awaitPass(ctx, 0)
 	last := &c.record.Runs[len(c.record.Runs)-1]
-	if !hasPassed || !c.Commands.Selector(ctx).IsSelection(c.record.Test, last.Try.Passed) {
+	if !hasPassed || last.Try.IsEmpty || !c.Commands.HasPassedAlone(c.record.Test) {
 		return
 	}
 	last.Role = attempt.Calm

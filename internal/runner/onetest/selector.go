@@ -1,6 +1,9 @@
 package onetest
 
 import (
+	"cmp"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -51,6 +54,19 @@ func NamingEnv(usual func(name string) string) []string {
 	return []string{withOptions(goOptions, []string{"-v"}, usual)}
 }
 
+// HostEnv returns the variables of this process. It adds the options that "go env -w" has stored, because a variable replaces those.
+func HostEnv() []string {
+	env := os.Environ()
+	settings, _ := os.UserConfigDir()                                                       // without one, nothing is stored
+	stored, _ := os.ReadFile(cmp.Or(os.Getenv("GOENV"), filepath.Join(settings, "go/env"))) // likewise
+	for line := range strings.Lines(string(stored)) {
+		if strings.HasPrefix(line, goOptions+"=") && os.Getenv(goOptions) == "" {
+			env = append(env, strings.TrimSpace(line))
+		}
+	}
+	return env
+}
+
 // withOptions puts the user's own options last, where they win.
 func withOptions(name string, options []string, usual func(string) string) string {
 	return name + "=" + strings.TrimSpace(strings.Join(options, " ")+" "+usual(name))
@@ -82,7 +98,7 @@ func (s Selector) forPytest(test string) (options []string) {
 
 // forGo says it in two ways, because a -run or a -skip of the user replaces one.
 func (s Selector) forGo(test string) []string {
-	options := []string{"-v", "-run=^" + test + "$"}
+	options := []string{"-run=^" + test + "$"}
 	others := strings.Join(slices.DeleteFunc(slices.Clone(s.Tests), func(other string) bool { return other == test }), "|")
 	if len(others) < mostBytes {
 		options = append(options, "-skip=^("+others+")$")

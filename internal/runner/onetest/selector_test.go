@@ -78,3 +78,12 @@ func TestIsSelection(t *testing.T) {
 		}
 	}
 }
+
+func TestHostEnv_HasTheStoredOptionsOfGo(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "env")
+	t.Setenv("GOENV", file)
+	t.Setenv("GOFLAGS", "")
+	if err := os.WriteFile(file, []byte("GOFLAGS=-short\n"), 0o644); err != nil || !slices.Contains(HostEnv(), "GOFLAGS=-short") {
+		t.Errorf("they are missing (%v)", err)
+	}
+}

@@ -43,7 +43,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
 	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, logs: logs, work: c.o.Dir.Path(runfolder.CommandsWork)}
-	if command.test != "" {
+	if c.needsNames(command.test) || (command.test != "" && c.o.OneTest != "") {
 		results.reader = &c.singles.results
 	}
 	if command.Suite && c.o.SuiteService != nil {

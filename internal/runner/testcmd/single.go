@@ -15,9 +15,10 @@ const allByName = "*"
 
 // singles is what the composer knows about single tests.
 type singles struct {
-	selector *onetest.Selector // nil until it is needed
-	results  suite.Reader      // their output may have another form than that of the suite
-	times    map[string]time.Duration
+	selector *onetest.Selector        // nil until it is needed
+	results  suite.Reader             // of the runs whose output may have another form than that of the suite
+	times    map[string]time.Duration // of those that have passed alone
+	isQuiet  bool                     // the suite is "go test" without -v
 }
 
 // Selector returns the tests of the suite. The load must be drained, because the first call may run it.
@@ -28,7 +29,8 @@ func (c *Composer) Selector(ctx context.Context) onetest.Selector {
 	last := c.firstTries[len(c.firstTries)-1]
 	c.singles.times = map[string]time.Duration{}
 	c.singles.results.Ignore(last.Ignored...)
-	if len(last.Passed) == 0 && c.results.IsOfGoTest() {
+	c.singles.isQuiet = len(last.Passed) == 0 && c.results.IsOfGoTest()
+	if c.singles.isQuiet {
 		last = c.RunTest(ctx, allByName).Seen
 	}
 	c.singles.selector = &onetest.Selector{Tests: last.Passed, HasCommand: c.o.OneTest != ""}
@@ -50,10 +52,20 @@ func (c *Composer) RunTest(ctx context.Context, test string) runfolder.Execution
 	}
 	command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: test}
 	x := c.runAsSuite(ctx, command, 2*limit, context.Canceled) // all its tests may wait in vain
-	if test != "" && !isKnown && x.Outcome == runfolder.Succeeded {
+	isFirstPass := test != "" && test != allByName && !isKnown && x.Outcome == runfolder.Succeeded
+	if isFirstPass && c.singles.selector.IsSelection(test, x.Seen.Passed) {
 		c.singles.times[test] = time.Duration(x.To - x.From)
 	}
 	return x
+}
+
+// HasPassedAlone reports whether RunTest has run just a test, with success.
+func (c *Composer) HasPassedAlone(test string) bool { return c.singles.times[test] > 0 }
+
+// needsNames reports whether a run needs more output than the user's. Once the suite's own line has selected a test, it does not:
+// a failure must then read as known findings quote it.
+func (c *Composer) needsNames(test string) bool {
+	return test != "" && c.singles.isQuiet && (!c.HasPassedAlone(test) || c.o.OneTest != "")
 }
 
 // NoteSelection records what has become of each test alone.

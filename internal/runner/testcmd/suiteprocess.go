@@ -2,7 +2,6 @@ package testcmd
 
 import (
 	"errors"
-	"os"
 	"slices"
 	"strings"
 
@@ -31,7 +30,7 @@ func (h brokenHost) Start(host.Command) (host.Process, error) { return nil, erro
 
 // suiteProcess returns the command that runs a test, or the suite for "". "work" is the working folder of the test commands.
 func (c *Composer) suiteProcess(work, test string) host.Command {
-	line, dir, inherited := c.o.Suite, c.o.SuiteDir, os.Environ()
+	line, dir, inherited := c.o.Suite, c.o.SuiteDir, onetest.HostEnv()
 	p := host.Command{Program: "/bin/sh", Args: []string{"-c", line}, Dir: dir, Env: []string{"PWD=" + dir}}
 	if s := c.o.SuiteService; s != nil {
 		line = strings.Join(s.Words, " ")
@@ -46,9 +45,10 @@ func (c *Composer) suiteProcess(work, test string) host.Command {
 	}
 	usual := func(name string) string { return valueIn(slices.Concat(inherited, p.Env), name) }
 	p.Env = append(p.Env, pytestEnv(usual(onetest.PytestOptions), line, dir, work)...)
-	if test == allByName {
+	if c.needsNames(test) {
 		p.Env = append(p.Env, onetest.NamingEnv(usual)...)
-	} else if test != "" {
+	}
+	if test != "" && test != allByName {
 		p.Env = append(p.Env, c.singles.selector.Env(test, usual)...)
 	}
 	return p

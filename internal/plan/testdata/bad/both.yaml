@@ -8,7 +8,7 @@ load:
   bogus: 1 # want 8:3: unknown key "bogus": choose from off, clients, keys, rate, mix, request_timeout, deadline
 timeline:
   - kill: L1
-    ass: L2 # want 11:5: unknown key "ass": choose from name, id, as, at, after, within, effect, if, process, attempt, skip_final_checks, repeat, await, bind, kill
+    ass: L2 # want 11:5: unknown key "ass": choose from name, id, as, at, after, within, effect, if, process, attempt, test, skip_final_checks, repeat, await, bind, kill
   - kill: L2 # perhaps what the step before binds
   - partition: {groups: [n1]} # want 13:17: timeline 3 partition groups: there must be at least two, each a list of node names
   - kill: nobody? # want 14:11: "nobody?" is not a node such as n1, a service, a role (leader, leaders, follower, followers, minority, majority, all, any, rest, role NAME), or a name

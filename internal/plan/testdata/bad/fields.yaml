@@ -8,7 +8,7 @@ load:
 timeline:
   - kill: somebody? # want 9:11: "somebody?" is not a node such as n1, a service, a role (leader, leaders, follower, followers, minority, majority, all, any, rest, role NAME), or a name
     within: -1s # want 10:13: duration -1s is negative
-    zzz: 1 # want 11:5: unknown key "zzz": choose from name, id, as, at, after, within, effect, if, process, attempt, skip_final_checks, repeat, await, bind, kill
+    zzz: 1 # want 11:5: unknown key "zzz": choose from name, id, as, at, after, within, effect, if, process, attempt, test, skip_final_checks, repeat, await, bind, kill
   - partition: [n1] # want 12:16: found a list where a mapping (lines with key: value) is needed
   - kill: 0 followers # want 13:11: "0 followers": the number must be at least 1
   - kill: 2 leader # want 14:11: "2 leader": a number can only stand before leaders, followers, a service, role or all

@@ -170,7 +170,9 @@ func TestStrike_ADeadConnectionIgnoresALateAcknowledgement(t *testing.T) {
 	defer c.Close()
 	raw, err := c.(*net.TCPConn).SyscallConn()
 	must(t, err)
-	must(t, raw.Control(func(fd uintptr) { must(t, syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, syscall.TCP_QUICKACK, 0)) }))
+	must(t, raw.Control(func(fd uintptr) {
+		must(t, syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, syscall.TCP_QUICKACK, 0))
+	}))
 	io.WriteString(c, "GET / HTTP/1.1\r\nHost: shop\r\n\r\nPOST /charges HTTP/1.1\r\nHost: shop\r\n\r\n")
 	<-s.served
 	<-s.served

@@ -43,7 +43,7 @@ echo "<testsuite><testcase name='old'><failure/></testcase><testcase name='pay'>
 	if err := os.WriteFile(filepath.Join(b.o.SuiteDir, "broken"), nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if x := b.RunSuiteOnce(t.Context()); x.Ended != runfolder.Failed || x.Said != "pay failed" || len(x.Seen.Ignored) != 1 {
+	if x := b.RunTest(t.Context(), ""); x.Ended != runfolder.Failed || x.Said != "pay failed" || len(x.Seen.Ignored) != 1 {
 		t.Errorf("%+v", x)
 	}
 }

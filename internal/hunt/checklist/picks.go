@@ -146,8 +146,8 @@ func (r *Reach) occurrences(site Site, times []int) (all []placed, shared int) {
 	for _, n := range times {
 		unplaced -= n
 	}
-	if unplaced < 0 {
-		shared = slices.Min(slices.DeleteFunc(slices.Clone(times), func(n int) bool { return n == 0 }))
+	if reaching := slices.DeleteFunc(slices.Clone(times), func(n int) bool { return n == 0 }); unplaced < 0 && len(reaching) > 1 {
+		shared = min(slices.Min(reaching), max(1, -unplaced/(len(reaching)-1)))
 	}
 	inSuite := shared
 	for n, t := range r.tests {
@@ -165,6 +165,10 @@ func (r *Reach) occurrences(site Site, times []int) (all []placed, shared int) {
 			p.InSuite = min(p.InSuite, site.Times)
 			all = append(all, placed{p, n})
 		}
+	}
+	dependent := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return !t.RunsAlone })
+	for nth := inSuite + 1; dependent >= 0 && nth <= site.Times; nth++ { // a fixture has made up for them in the count
+		all = append(all, placed{Pick{Nth: nth, InSuite: nth}, dependent})
 	}
 	return all, shared
 }

@@ -260,11 +260,21 @@ func (c *Copy) readAttempts(look Look) {
 		one.judged = &look.Attempts[at]
 		t.note(*one.judged)
 		if c.d.hasFailed(one) && !c.isAlone {
-			one.isHandedOn = true
-			c.d.suspectWrong(one, look.Faults)
-			c.hadNewBug = c.hadNewBug || t.wrong == nil || !c.d.o.IsKnown(*t.wrong) // nil: it has joined a finding
+			c.handOn(one, look.Faults)
 		}
 	}
+}
+
+// handOn takes an attempt with a wrong result. It waits if an earlier one of its item has one, so that each list confirms the same.
+func (c *Copy) handOn(one *try, faults []check.Fault) {
+	t := one.task
+	one.isHandedOn = true
+	if slices.ContainsFunc(t.entry.tasks, func(other *task) bool { return other != t && other.isOpen() && other.wrong != nil }) && t.part == 0 {
+		t.release()
+		return
+	}
+	c.d.suspectWrong(one, faults)
+	c.hadNewBug = c.hadNewBug || t.wrong == nil || !c.d.o.IsKnown(*t.wrong) // nil: it has joined a finding
 }
 
 func (d *Driver) hasFailed(one *try) bool {

@@ -317,3 +317,24 @@ func TestDriver_KeepsADoubtUntilItsFaultIsTriedAgain(t *testing.T) {
 		t.Errorf("after a call without time: %+v, %v", d.Entries()[0].Outcome, err)
 	}
 }
+
+func TestDriver_ConfirmsOnlyTheFirstTestThatShowsABug(t *testing.T) {
+	items := lostReplies(1)
+	items[0].Sites[0].Times = 5
+	items[0].Picks = [][]checklist.Pick{nil}
+	for _, test := range []string{"a", "b", "c", "d", "e"} {
+		items[0].Picks[0] = append(items[0].Picks[0], checklist.Pick{Test: test, Nth: 1, InSuite: 1})
+	}
+	w, last := newWorld(t, optionsOf(t), items, nil), ""
+	w.traitOf = func(one checklist.Try) trait {
+		last = one.Test
+		if one.Test == "a" {
+			return masked
+		}
+		return wrong
+	}
+	w.finish().want(checklist.Failed, items[0].Name())
+	if last != "b" || len(w.runs) != 2 {
+		t.Errorf("the test %q was confirmed, and %d copies were started", last, len(w.runs))
+	}
+}

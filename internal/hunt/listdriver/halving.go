@@ -133,7 +133,7 @@ func showsAgain(now, before []trial.Symptom) bool {
 // closeSearches ends those that are explained or have no suspect left, or else all.
 func (d *Driver) closeSearches(all bool) (err error) {
 	for _, s := range slices.Backward(slices.Clone(d.searches)) { // a half is smaller, and so the better example
-		isUnconfirmed := func(one *try) bool { return one.isHandedOn && one.task.isOpen() }
+		isUnconfirmed := func(one *try) bool { return one.isHandedOn && one.task.isOpen() && one.task.wrong != nil }
 		isOpen := slices.ContainsFunc(s.tasks, (*task).isOpen) || slices.ContainsFunc(s.round.round, isUnconfirmed)
 		s.isExplained = s.isExplained || s.round.hasFinding()
 		if isOpen && !s.isExplained && !all {

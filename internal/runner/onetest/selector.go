@@ -72,10 +72,10 @@ func withOptions(name string, options []string, usual func(string) string) strin
 	return name + "=" + strings.TrimSpace(strings.Join(options, " ")+" "+usual(name))
 }
 
-// patternOf returns a regular expression for a test. Some runners match it against the name with its groups in front, and Vitest
-// writes " > " between these only in its report.
+// patternOf returns a regular expression for a test. Some runners match it against the name with its groups in front. Vitest writes " > "
+// between these only in its report, and Node.js escapes a quote twice there.
 func patternOf(test string) string {
-	return "(^| )" + strings.ReplaceAll(regexp.QuoteMeta(test), " > ", " (> )?") + "$"
+	return "(^| )" + strings.NewReplacer(" > ", " (> )?", "&quot;", `("|&quot;)`).Replace(regexp.QuoteMeta(test)) + "$"
 }
 
 // forPytest leaves the other tests out, because a -k would replace that of the user. The option takes the beginning of a name, so a few

@@ -70,6 +70,12 @@ func TestPatternOf(t *testing.T) {
 	}
 }
 
+func TestPatternOf_TakesTheQuotesOfNode(t *testing.T) {
+	if pattern := patternOf("says &quot;no&quot;"); !regexp.MustCompile(pattern).MatchString(`says "no"`) {
+		t.Error(pattern)
+	}
+}
+
 func TestIsSelection(t *testing.T) {
 	s := Selector{Tests: []string{"a", "b", "c"}}
 	for ran, want := range map[string]bool{"a": true, "a b": true, "": false, "b": false, "a b c": false, "a filtered": false} {

@@ -30,9 +30,9 @@ func flagGroupsOf(cmd *cobra.Command) []flagGroup {
 	everyday := func(names string) []flagGroup { return append([]flagGroup{{everydayFlags, names}}, shared...) }
 	switch strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ") {
 	case "checklist", "hunt":
-		return everyday("suite for first suite-service tests faults dir")
+		return everyday("suite for first suite-service one-test tests faults dir")
 	case "test", "validate":
-		return everyday("suite suite-service tests seed")
+		return everyday("suite suite-service one-test tests seed")
 	case "run":
 		return everyday("seed set")
 	case "up":

@@ -44,7 +44,7 @@ func TestHelp_EveryCommand(t *testing.T) {
 }
 
 func TestHelp_EverydayFlagsComeFirst(t *testing.T) {
-	want := regexp.MustCompile(`(?s)\[flags\]\n\nEveryday flags:\n +--suite .* --for .* --first.* --faults .* forget\n.*\nCompose files:\n`)
+	want := regexp.MustCompile(`(?s)\[flags\]\n\nEveryday flags:\n +--suite .* --for .* --first.* --faults .* (forget|lacks)\n.*\nCompose files:\n`)
 	for _, name := range []string{"checklist", "hunt"} {
 		cmd, _, err := newRootCommand("bin/harness").Find([]string{name})
 		if err != nil {

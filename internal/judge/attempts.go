@@ -22,7 +22,7 @@ func Attempts(commands runfolder.Commands) (all []attempt.Judged) {
 	}
 	for _, r := range commands.Attempts {
 		all = append(all, attempt.Judged{Record: r, Verdict: r.Decide(calm)})
-		calm = calm.With(r.CalmTries())
+		calm = r.Teach(calm)
 	}
 	return all
 }

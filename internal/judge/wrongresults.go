@@ -255,7 +255,7 @@ func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() 
 // recursAs reports whether a sighting in a repeat is this one again. A fault hits the test that runs at that moment, so another test
 // counts too, if only the same half-done work can explain both.
 func (s Sighting) recursAs(again Sighting, study suite.Study) bool {
-	if suite.SameFailure(again.Failure, s.Failure) {
+	if suite.SameMessage(again.Failure, s.Failure) {
 		return true
 	}
 	hasSameCause := s.control == suite.Mishandled && slices.Equal(s.Hits, again.Hits)

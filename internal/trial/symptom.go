@@ -13,13 +13,6 @@ import (
 	"whitewater/internal/trial/known"
 )
 
-// Identity is what tells one failure from another. Hunt folders store these names.
-type Identity struct {
-	Cause string // as it is shown
-	Broad string // without the kind of a wrong answer, or the place of a crash
-	Key   string // equal for one bug, although the message differs; "" in an older folder
-}
-
 // Symptom is one check that has failed in a run.
 type Symptom struct {
 	Identity
@@ -33,23 +26,6 @@ type Symptom struct {
 	gists      []string
 	wordings   []check.Wording
 	formerGist string
-}
-
-// SameFailure reports whether a symptom in a further run shows a failure again. Repeats, control runs and the shrinker all ask this.
-// It is generous, because one bug shows in several checks of a family, depending on the timing.
-func SameFailure(s Symptom, f Identity) bool {
-	return s.MayBe(f) || check.Rows().SameFamily(s.Check, f.Broad)
-}
-
-// Is reports whether a symptom has just this identity. One from an older folder has no key, and still stands for all of its broad cause.
-func (s Symptom) Is(f Identity) bool {
-	isOlder := f.Key == "" && (s.Broad == f.Cause || s.Former == f.Cause)
-	return s.Cause == f.Cause || s.Key == f.Key || isOlder
-}
-
-// MayBe is like Is, but also accepts a failure of the same check. One bug shows as different kinds of wrong answers, or as none.
-func (s Symptom) MayBe(f Identity) bool {
-	return s.Is(f) || (s.Tells() != TellsReason && s.Broad == f.Broad)
 }
 
 // How much a symptom tells about its bug, the most first.

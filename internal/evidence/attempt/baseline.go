@@ -110,3 +110,15 @@ func (b *Baseline) Missing(t *Traffic) (names []string) {
 	slices.Sort(names)
 	return names
 }
+
+// Doubled names the effects that a run has had more often than each run without faults.
+func (b *Baseline) Doubled(t *Traffic) (names []string) {
+	counts := t.count(Work.isEffect)
+	for route, usual := range b.stable {
+		if counts[route] > usual {
+			names = append(names, route.String())
+		}
+	}
+	slices.Sort(names)
+	return names
+}

@@ -84,6 +84,14 @@ func TestBaseline_Compare(t *testing.T) {
 	}
 }
 
+func TestBaseline_DoubledLeavesOutWhatComesByChance(t *testing.T) {
+	run, _ := trafficOf("POST=201 -pay pay &mail &mail &sweep &sweep", 0)
+	got := baselineOf("POST=201 pay &mail", "POST=201 pay &mail &sweep").Doubled(run)
+	if len(got) != 1 || got[0] != "`mail` from api to db" {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestBaseline_Missing(t *testing.T) {
 	b := baselineOf("POST=201 pay &mail PUT=200 &sweep", "POST=201 pay GET=200 &mail PUT=200")
 	const mail = "`mail` from api to db"

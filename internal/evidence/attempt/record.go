@@ -69,6 +69,8 @@ type Facts struct {
 	WasDoneInTime bool `json:"done_in_time,omitempty"`
 	// Missing names the background effects that did not come.
 	Missing []string `json:"missing,omitempty"`
+	// Doubled names the effects that were done more often than usual, in a run that has failed.
+	Doubled []string `json:"doubled,omitempty"`
 }
 
 // Delay is the time that the nth call of a name has taken.
@@ -93,4 +95,16 @@ func (r Record) CalmTries() (all []suite.Try) {
 		all = append(all, run.Try)
 	}
 	return all
+}
+
+// Teach returns what is known about the suite after the attempt.
+func (r Record) Teach(known suite.Study) suite.Study {
+	_, isHalfDone := r.Action.Clean()
+	for _, run := range r.Runs {
+		didNoWork := run.Role == Clean || (run.Role == Faulty && !isHalfDone)
+		if didNoWork && len(run.Try.Failures) <= len(run.Refusals) {
+			known = known.WithErrorsOf(run.Try)
+		}
+	}
+	return known.With(r.CalmTries())
 }

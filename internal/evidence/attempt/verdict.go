@@ -171,7 +171,7 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 	control := controls[0]
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
 	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
-		v = v.without(control.Try.Shows)
+		v = v.without(control.Try.Shows).without(control.Try.QuotesErrorAs)
 	} else {
 		v = v.without(control.Try.HasTestOf)
 	}

@@ -79,10 +79,12 @@ func TestDecide_AfterAnError(t *testing.T) {
 	refused := Facts{Refusals: []string{"`POST /orders` got 503"}}
 	overcome := Facts{Refusals: refused.Refusals, IsOvercome: true, RepeatsWrite: true}
 	wentOn, retried, both := ran(Faulty, twice).with(refused), ran(Faulty, twice).with(overcome), ran(Faulty, quotes, twice).with(refused)
-	clean := ran(Clean).with(refused)
+	clean, quoting := ran(Clean).with(refused), ran(Faulty, quotes).with(refused)
 	atCall := both.but(func(r *Run) { r.Nth = 1 })
 	wantDecisions(t, map[string]decision{
-		"the test quotes it":       {of(loseReply, ran(Faulty, quotes).with(refused)), Reported, ""},
+		"the test quotes it":       {of(loseReply, quoting), Odd, Clean},
+		"so does the control":      {of(loseReply, quoting, ran(Clean, suite.Failure{Test: "order", Assertion: "503: gone"}).with(refused)), Reported, ""},
+		"that was no status":       {of(loseReply, quoting, clean, quoting), Wrong, ""},
 		"no work was done":         {of(lose, wentOn), Reported, ""},
 		"the work was done":        {of(loseReply, wentOn), Odd, Clean},
 		"the control fails too":    {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
@@ -96,6 +98,19 @@ func TestDecide_AfterAnError(t *testing.T) {
 		"a retry after a crash":    {of(request.KillCaller, retried, ran(Clean), retried), Wrong, ""},
 		"a retry after no work":    {of(lose, retried, retried), Odd, ""},
 	})
+}
+
+func TestTeach_SavesTheControlOnlyForTheSameWords(t *testing.T) {
+	saying := func(action request.Action, test, words string) Record {
+		return of(action, ran(Faulty, suite.Failure{Test: test, Assertion: words}).with(Facts{Refusals: []string{"`POST /pay` got 500"}}))
+	}
+	known := saying(request.Lose, "order", "assert 500 == 201").Teach(suite.Study{})
+	known = saying(request.LoseReply, "pay", "assert 500 == 250").Teach(known)
+	for words, needs := range map[string]Role{"assert 500 == 201": "", "assert 500 == 250": Clean} {
+		if got := saying(request.LoseReply, "pay", words).Decide(known); got.Needs != needs {
+			t.Errorf("%q needs %q, want %q", words, got.Needs, needs)
+		}
+	}
 }
 
 func TestDecide_AfterADelay(t *testing.T) {

@@ -32,7 +32,7 @@ func (s Study) Compare(t Try, f Failure, control []Try) Control {
 func IsInAnyTest(f Failure, tries []Try) bool {
 	isSame := func(known Failure) bool {
 		known.Test = f.Test
-		return SameFailure(f, known)
+		return SameMessage(f, known)
 	}
 	return slices.ContainsFunc(tries, func(t Try) bool { return slices.ContainsFunc(t.Failures, isSame) })
 }

@@ -79,9 +79,9 @@ func (f Failure) String() string {
 	return f.Test + " failed: " + said
 }
 
-// SameFailure reports whether a failure is a known one, apart from its values. Flakes, experiments, controls and repeats all ask this.
+// SameMessage reports whether a test says what it has said before, apart from its values.
 // An output is also the same if the known one has all its lines, because more tests may have failed there.
-func SameFailure(f, known Failure) bool {
+func SameMessage(f, known Failure) bool {
 	if f.Test != known.Test {
 		return false
 	}

@@ -49,27 +49,39 @@ func (s Study) Judge(t Try, f Failure, c Circumstances) Meaning {
 // serverError matches an error of a try whose status blames the server.
 var serverError = regexp.MustCompile(` got 5\d\d$`)
 
-// isRefused reports whether the try itself shows that a failure is due to a refused request, so that it needs no experiment: the test
-// quotes the error, or there is a refusal for each failed test. After work that was half done, a test that went on may have seen more.
+// isRefused reports whether a failure under a looping load is due to a refused request, so that it needs no experiment.
 func (s Study) isRefused(t Try, f Failure, c Circumstances) bool {
-	refusals := slices.DeleteFunc(s.stops(t), func(stop Stop) bool { return !stop.Refused })
-	var errors []string
-	fatal := 0
-	for _, stop := range refusals {
-		errors = append(errors, stop.Error)
-		if stop.IsLast || !c.HalfDone {
-			fatal++
+	return s.showsRefusal(t, f, c) || f.quotesOneOf(s.refusalsOf(t))
+}
+
+// refusalsOf returns the unusual errors of a try that blame a service.
+func (s Study) refusalsOf(t Try) (errors []string) {
+	for _, stop := range s.stops(t) {
+		if stop.Refused {
+			errors = append(errors, stop.Error)
 		}
 	}
 	if t.Retried > 0 { // the next test may have sent the same request
 		errors = append(errors, slices.DeleteFunc(slices.Clone(t.Errors), func(text string) bool { return !serverError.MatchString(text) })...)
+	}
+	return errors
+}
+
+// showsRefusal reports whether there is a refusal for each failed test of a try, or a test puts one into words. After work that was half
+// done, a test that went on may have seen more.
+func (s Study) showsRefusal(t Try, f Failure, c Circumstances) bool {
+	fatal := 0
+	for _, stop := range s.stops(t) {
+		if stop.Refused && (stop.IsLast || !c.HalfDone) {
+			fatal++
+		}
 	}
 	failed := t.Failures
 	if !c.AfterPass {
 		failed = slices.DeleteFunc(slices.Clone(failed), s.IsLastingTrip)
 	}
 	onlySaysSo := (!c.HalfDone || ofClient.MatchString(f.Assertion)) && f.endsWithOneOf(s.unusualErrors(t))
-	return fatal >= len(failed) || f.quotesOneOf(errors) || f.quotesRedirect(errors) || onlySaysSo
+	return fatal >= len(failed) || f.quotesRedirect(s.refusalsOf(t)) || onlySaysSo
 }
 
 // recall says whether the experiments had a failure while errors reached the suite, and whether they had it while none did.
@@ -85,7 +97,7 @@ func (s Study) recall(f Failure) (withError, withoutError bool) {
 			if sawError && known.direction() == 0 {
 				inThisTest.Test = f.Test
 			}
-			if SameFailure(f, inThisTest) && !known.quotesOneOf(t.Errors) {
+			if SameMessage(f, inThisTest) && !known.quotesOneOf(t.Errors) {
 				withError = withError || hasError
 				withoutError = withoutError || !hasError
 				break

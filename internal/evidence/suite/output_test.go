@@ -61,7 +61,7 @@ func TestReader_LeavesOutWhatAPassPrints(t *testing.T) {
 	}
 }
 
-func TestSameFailure_OfWholeOutputs(t *testing.T) {
+func TestSameMessage_OfWholeOutputs(t *testing.T) {
 	var r Reader
 	r.ExitedWell(Try{}, "..\nRan 2 tests", nil)
 	of := func(output string) Failure { return r.Failed(Try{}, output, nil).Failures[0] }
@@ -72,14 +72,14 @@ func TestSameFailure_OfWholeOutputs(t *testing.T) {
 		"FAIL: ship\nValueError: no parcel p-99":               true,
 		"FAIL: pay\nAssertionError: charged twice":             false,
 	} {
-		if SameFailure(of(output), known) != want {
+		if SameMessage(of(output), known) != want {
 			t.Errorf("%q", output)
 		}
 	}
-	if SameFailure(of("it is stored 2 times"), of("it is stored  times")) {
+	if SameMessage(of("it is stored 2 times"), of("it is stored  times")) {
 		t.Error("a number is like none")
 	}
-	if SameFailure(of("FAIL: pay\nAssertionError: 2 != 1"), of(pay)) {
+	if SameMessage(of("FAIL: pay\nAssertionError: 2 != 1"), of(pay)) {
 		t.Error("one too many is like one too few")
 	}
 }

@@ -30,6 +30,8 @@ type Study struct {
 	Patience time.Duration `json:"patience,omitempty"`
 
 	Complete bool `json:"complete,omitempty"` // Slow has every service, or a study that only interrupts tests has got to its end
+
+	errorWordings []string // see [Study.WithErrorsOf]
 }
 
 // With returns the study with further tries on a calm system. It is quick to ask about many failures.

@@ -64,7 +64,7 @@ func (s Stop) isAt(other Stop) bool { return s.Error == other.Error && s.Nth == 
 
 // Has reports whether a test has failed just so in the try.
 func (t Try) Has(f Failure) bool {
-	return slices.ContainsFunc(t.Failures, func(known Failure) bool { return SameFailure(f, known) })
+	return slices.ContainsFunc(t.Failures, func(known Failure) bool { return SameMessage(f, known) })
 }
 
 // hasOnlyErrorsOf reports whether each error of the try also occurs in one of some others.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/network/request"
 	"whitewater/internal/trial/known"
 )
@@ -129,14 +130,14 @@ func Standings() []Standing {
 
 // Outcome is what has become of an item, and why.
 type Outcome struct {
-	Standing Standing `json:"standing,omitempty"`
-	Text     string   `json:"text,omitempty"`     // the symptom, or the reason and its remedy
-	Cause    string   `json:"cause,omitempty"`    // of the hunt's failure that it has shown, or would repeat
-	Bug      Bug      `json:"bug,omitzero"`       // of a failure
-	Folder   string   `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
-	Command  string   `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
-	Scenario string   `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run
-	InDoubt  bool     `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
+	Standing Standing       `json:"standing,omitempty"`
+	Text     string         `json:"text,omitempty"`     // the symptom, or the reason and its remedy
+	Cause    string         `json:"cause,omitempty"`    // of the hunt's failure that it has shown, or would repeat
+	Origin   attempt.Origin `json:"origin,omitzero"`    // of a failure
+	Folder   string         `json:"folder,omitempty"`   // of a run with its warning or its doubt, relative to the hunt's
+	Command  string         `json:"command,omitempty"`  // what stands in front of that run's scenario in the command that runs it
+	Scenario string         `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run
+	InDoubt  bool           `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
 
 	// IsPartial means that a hunt has ended before the other sites were tried, so the item is tried again if that is continued.
 	IsPartial bool `json:"partial,omitempty"`

@@ -34,10 +34,10 @@ func (d *Driver) hasOvertimeFor(t *task) bool {
 // nextPart returns the suspects that are tried next. A single one needs a new system.
 func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 	parts := map[int][]*task{}
-	var confirming []checklist.Bug
+	var confirming []*task
 	for t := range d.openTasks() {
 		if t.isBusy && t.wrong != nil {
-			confirming = append(confirming, t.bug)
+			confirming = append(confirming, t)
 		}
 		if t.part > 0 && !t.isBusy && (!terms.IsLate || d.hasOvertimeFor(t)) {
 			parts[t.part] = append(parts[t.part], t)
@@ -46,7 +46,7 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 	best := 0
 	for number, part := range parts {
 		needsNew := len(part) == 1 || slices.ContainsFunc(part, (*task).needsNewSystem)
-		waitsForTwin := part[0].wrong != nil && slices.ContainsFunc(confirming, part[0].bug.Is)
+		waitsForTwin := slices.ContainsFunc(confirming, part[0].isTwinOf)
 		if (isNewSystem || !needsNew) && !waitsForTwin {
 			best = max(best, number)
 		}

@@ -8,23 +8,39 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/trial"
 )
 
-// bugOf returns that of a try after which a symptom has shown.
-func bugOf(one *try, s trial.Symptom) checklist.Bug {
+// tracedTo returns a symptom that has shown after a try, with its origin.
+func tracedTo(one *try, s trial.Symptom) trial.Symptom {
 	if a := one.judged; a != nil && one.isOdd() && len(a.Failures) > 0 && s.Check == plan.FindCommand {
 		f := a.Failures[0]
-		return checklist.Bug{Failed: cmp.Or(f.Test, f.Gist()), Place: cmp.Or(one.Aim.From, one.Service), Call: a.Run.Evidence.Call, Request: one.Aim.Name}
+		s.Origin = attempt.Origin{
+			Failed: cmp.Or(f.Test, f.Gist()), Place: cmp.Or(one.Aim.From, one.Service),
+			Call: a.Run.Evidence.Call, Request: one.Aim.Name, Gist: f.Gist(), Doubled: a.Run.Doubled,
+		}
+		return s
 	}
 	words := []string{phrase.WithoutValues(s.Summary)}
 	for _, seen := range s.Sightings {
 		words = append(words, seen.Failed)
 	}
-	return checklist.Bug{Failed: strings.Join(words, "; "), Place: one.Place}
+	s.Origin = attempt.Origin{Failed: strings.Join(words, "; "), Place: one.Place}
+	return s
+}
+
+// isFindingOf reports whether an outcome is the failure of a traced symptom. Those of earlier releases have no origin.
+func isFindingOf(o checklist.Outcome, s trial.Symptom) bool {
+	return o.Standing == checklist.Failed && o.Origin.IsKnown() && trial.SameFailure(s, trial.Identity{Origin: o.Origin})
+}
+
+// isTwinOf reports whether two tasks wait to have the same wrong result confirmed.
+func (t *task) isTwinOf(other *task) bool {
+	return t != other && t.wrong != nil && other.wrong != nil && trial.SameFailure(*t.wrong, other.wrong.Identity)
 }
 
 // news returns the symptoms that the user does not know.
@@ -32,10 +48,10 @@ func (d *Driver) news(all []trial.Symptom) []trial.Symptom {
 	return slices.DeleteFunc(slices.Clone(all), d.o.IsKnown)
 }
 
-// findingOf returns an entry that has failed with a bug; nil if none has.
-func (d *Driver) findingOf(bug checklist.Bug) *entry {
+// findingOf returns an entry that has failed with a traced symptom; nil if none has.
+func (d *Driver) findingOf(s trial.Symptom) *entry {
 	for _, e := range d.entries {
-		if e.Standing == checklist.Failed && e.Bug.Is(bug) {
+		if isFindingOf(e.Outcome, s) {
 			return e
 		}
 	}
@@ -46,11 +62,11 @@ func (d *Driver) findingOf(bug checklist.Bug) *entry {
 // as that of a doubled write, repeats a finding if their faults leave the same request in the same state.
 func (d *Driver) causeRepeatedBy(warned *entry) string {
 	for _, e := range d.entries {
-		isAlike := e.Bug.Is(warned.Bug)
-		if warned.Bug == (checklist.Bug{}) {
-			isAlike = e.LeavesAs(warned.Aim)
+		isAlike := e.Standing == checklist.Failed && e.LeavesAs(warned.Aim)
+		if warned.Origin.IsKnown() {
+			isAlike = isFindingOf(e.Outcome, trial.Symptom{Identity: trial.Identity{Origin: warned.Origin}})
 		}
-		if e.Standing == checklist.Failed && isAlike {
+		if isAlike {
 			return e.Cause
 		}
 	}
@@ -62,14 +78,15 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 	t := one.task
 	own := slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool { return !one.IsBehind(f) })
 	symptom := trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own)
-	t.bug = bugOf(one, symptom)
-	isAwaited := slices.ContainsFunc(slices.Collect(d.openTasks()), func(other *task) bool { return other.wrong != nil && other.bug.Is(t.bug) })
+	symptom = tracedTo(one, symptom)
+	isAwaited := t.wrong != nil
 	t.release()
 	t.wrong = &symptom
+	isAwaited = isAwaited || slices.ContainsFunc(slices.Collect(d.openTasks()), t.isTwinOf)
 	t.isDoubted = !d.o.OnlyList && !d.o.IsKnown(symptom)
 	d.parts++
 	t.part = d.parts
-	if found := d.findingOf(t.bug); found != nil {
+	if found := d.findingOf(symptom); found != nil {
 		d.join(found.Outcome)
 	} else if !isAwaited && t.isOpen() {
 		d.o.Suspected(1, symptom.Summary)
@@ -79,7 +96,7 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 // join puts the wrong results under a finding that are the same failure.
 func (d *Driver) join(found checklist.Outcome) {
 	for t := range d.openTasks() {
-		if t.bug.Is(found.Bug) && !t.isBusy && d.isNewlyWrong(t) {
+		if !t.isBusy && d.isNewlyWrong(t) && isFindingOf(found, *t.wrong) {
 			found.Text = t.wrong.Summary
 			found.Sightings = t.wrong.Sightings
 			d.explain(t.search, []trial.Symptom{*t.wrong}, true)
@@ -108,9 +125,10 @@ func (r *round) confirm() error {
 		o := checklist.Outcome{Standing: checklist.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: trial.SightingsOf(symptoms)}
 		return errors.Join(r.keep(one, o), r.run.Discard())
 	}
-	o := checklist.Outcome{Standing: checklist.Failed, Text: news[0].Summary, Bug: bugOf(one, news[0])}
+	traced := tracedTo(one, news[0])
+	o := checklist.Outcome{Standing: checklist.Failed, Text: traced.Summary, Origin: traced.Origin}
 	var err error
-	if found := d.findingOf(o.Bug); found != nil {
+	if found := d.findingOf(traced); found != nil {
 		o.Cause = found.Cause
 		o.Sightings = trial.SightingsOf(symptoms) // the finding has only those of its own fault
 		err = r.run.Discard()
@@ -170,7 +188,7 @@ func (r *round) leaveOutRepeats(symptoms []trial.Symptom) (has bool) {
 		return false
 	}
 	for _, one := range r.acted {
-		if found := r.d.findingOf(bugOf(one, news[0])); found != nil {
+		if found := r.d.findingOf(tracedTo(one, news[0])); found != nil {
 			one.task.leaveOut(found.Name(), found.Cause)
 			has = true
 		}

@@ -44,7 +44,6 @@ type task struct {
 	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
 	search     *search        // the last that has made it a suspect; may be nil
 	wrong      *trial.Symptom // of its attempt, until that is confirmed
-	bug        checklist.Bug  // likewise
 }
 
 // recall returns an entry with the tasks that it has had, and those that are still open.

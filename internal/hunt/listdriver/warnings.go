@@ -140,9 +140,11 @@ func (r *round) warn(one *try, text string) error {
 	for s := one.task.search; s != nil; s = s.whole {
 		s.isExplained = s.isExplained || s.isOfWarning()
 	}
-	o := checklist.Outcome{Standing: checklist.Warned, Text: text, Bug: one.task.bug}
+	o := checklist.Outcome{Standing: checklist.Warned, Text: text}
 	if one.isOdd() {
-		o.Bug = bugOf(one, trial.Symptom{Check: plan.FindCommand})
+		o.Origin = tracedTo(one, trial.Symptom{Check: plan.FindCommand}).Origin
+	} else if wrong := one.task.wrong; wrong != nil {
+		o.Origin = wrong.Origin
 	}
 	return r.keep(one, o)
 }

@@ -87,7 +87,7 @@ func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, er
 	c.record.To = record.Monotonic()
 	a.Commands.NoteAttempt(c.record)
 	outcome := c.record.Decide(a.calm).Outcome
-	a.calm = a.calm.With(c.record.CalmTries())
+	a.calm = c.record.Teach(a.calm)
 	a.calmRuns[c.record.Test] += len(c.record.CalmTries())
 	return outcome, err
 }

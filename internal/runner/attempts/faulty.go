@@ -208,6 +208,9 @@ func (c *course) conclude(ctx context.Context, s *suiteRun) {
 	}
 	s.Facts = c.factsOf(hit, s.struck)
 	s.Evidence.IsSeries = isSeries
+	if !s.Passed {
+		c.Recorder.look(func(t *attempt.Traffic) { s.Doubled = c.baseline.Doubled(t) })
+	}
 	if s.Role == attempt.Faulty {
 		c.lasted = time.Duration(s.ended - s.struck)
 	}

@@ -1,0 +1,41 @@
+package trial
+
+import (
+	"slices"
+
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+)
+
+// Identity is what tells one failure from another. Hunt folders store these names.
+type Identity struct {
+	Cause string // as it is shown
+	Broad string // without the kind of a wrong answer, or the place of a crash
+	Key   string // equal for one bug, although the message differs; "" in an older folder
+
+	Origin attempt.Origin // only a checklist knows it
+}
+
+// SameFailure reports whether a symptom shows a failure again. Repeats, control runs, the shrinker and the checklist all ask this.
+// Unless both were traced to single faults, it is generous: one bug shows in several checks of a family, depending on the timing.
+func SameFailure(s Symptom, f Identity) bool {
+	one, other := s.Origin, f.Origin
+	if !one.IsKnown() || !other.IsKnown() {
+		return s.MayBe(f) || check.Rows().SameFamily(s.Check, f.Broad)
+	}
+	hasSameSite := one.Place == other.Place && (one.Call == other.Call || one.Request == other.Request)
+	isDoubledInOther := func(effect string) bool { return slices.Contains(other.Doubled, effect) }
+	hasSameDamage := one.Gist == other.Gist && slices.ContainsFunc(one.Doubled, isDoubledInOther)
+	return one.Failed == other.Failed && (hasSameSite || hasSameDamage)
+}
+
+// Is reports whether a symptom has just this identity. One from an older folder has no key, and still stands for all of its broad cause.
+func (s Symptom) Is(f Identity) bool {
+	isOlder := f.Key == "" && (s.Broad == f.Cause || s.Former == f.Cause)
+	return s.Cause == f.Cause || s.Key == f.Key || isOlder
+}
+
+// MayBe is like Is, but also accepts a failure of the same check. One bug shows as different kinds of wrong answers, or as none.
+func (s Symptom) MayBe(f Identity) bool {
+	return s.Is(f) || (s.Tells() != TellsReason && s.Broad == f.Broad)
+}

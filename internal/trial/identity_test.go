@@ -1,0 +1,27 @@
+package trial
+
+import (
+	"testing"
+
+	"whitewater/internal/evidence/attempt"
+)
+
+func TestSameFailure_OfSingleFaults(t *testing.T) {
+	mail := []string{"mail"}
+	found := attempt.Origin{Failed: "share", Place: "api", Call: "POST", Request: "push", Gist: "two", Doubled: []string{"mail", "push"}}
+	for name, c := range map[string]struct {
+		attempt.Origin
+		want bool
+	}{
+		"the same call":    {attempt.Origin{Failed: "share", Place: "api", Call: "POST"}, true},
+		"the same request": {attempt.Origin{Failed: "share", Place: "api", Request: "push"}, true},
+		"another site":     {attempt.Origin{Failed: "share", Place: "api", Gist: "two"}, false},
+		"another test":     {attempt.Origin{Failed: "move", Place: "api", Call: "POST"}, false},
+		"the same damage":  {attempt.Origin{Failed: "share", Place: "worker", Gist: "two", Doubled: mail}, true},
+		"in other words":   {attempt.Origin{Failed: "share", Place: "worker", Gist: "none", Doubled: mail}, false},
+	} {
+		if got := SameFailure(Symptom{Identity: Identity{Origin: c.Origin}}, Identity{Origin: found}); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

@@ -18,30 +18,63 @@ func reportLists() map[string]verdicts {
 	}
 }
 
+// reportRun is a single run of a scenario, with a suite that exits with 0.
+type reportRun struct {
+	suite string // the arguments of till
+	plan  string
+	want  verdicts
+}
+
+func (r reportRun) String() string { return r.suite }
+
+func reportRuns() []reportRun {
+	const (
+		crash  = "{name: plan, needs: tests, timeline: [kill: api, restart: api]}"
+		outage = "{name: plan, needs: tests, timeline: [kill: pay, {await: {ops: 20}, after: 2s}, restart: pay], expect: {availability: 1}}"
+		lost   = "got open, want finished"
+		unread = "could not be read"
+	)
+	broken := fail("the crash loses a job")
+	sound := pass("the crash loses no upload")
+	return []reportRun{
+		{"suite skipped", crash, unknown("each test skips itself").saying("no test ran")},
+		{"report go-parent job", crash, broken.saying("TestKept failed").saying(lost)},
+		{"report go-parent upload", crash, sound.saying("TestKept/outdated")},
+		{"report go-panic job", crash, broken.saying("package of the suite failed").saying(lost)},
+		{"report go-timeout job", crash, broken.saying("package of the suite failed").saying("test timed out")},
+		{"report go-timeout upload", crash, sound}, // go-panic prints the same
+		{"report latin-1 job", crash, broken.saying("test_café failed").saying(lost)},
+		{"report latin-1 upload", crash, sound.notSaying(unread)},
+		{"report colours job", crash, broken.saying("Error: " + lost)},
+		{"report colours upload", crash, sound.notSaying(unread)},
+		{"report cut-short upload", crash, sound.saying(unread).saying("junit.xml")},
+		{"suite live-price", outage, fail("each reply in the outage is an error inside a 200").saying("availability").saying("GraphQL")},
+		{"suite cached-price", outage, pass("the service has an older price for the outage")},
+	}
+}
+
 func TestReports(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
 	harness := harnessPath(t)
 	program := buildProgram(t, "till")
-	command := func(t *testing.T, suite, words string) *exec.Cmd {
+	const checklist = "checklist ./system.yaml --faults lose-reply --first --parallel 2 --for 4m"
+	command := func(t *testing.T, suite string) *exec.Cmd {
 		t.Parallel()
-		cmd := exec.CommandContext(t.Context(), harness, append(strings.Fields(words), "--suite", program+" "+suite)...)
-		cmd.Dir = namedFolder(t, "report")
-		must(t, os.WriteFile(filepath.Join(cmd.Dir, "system.yaml"), fmt.Appendf(nil, tillSystem, program), 0o644))
+		cmd := exec.CommandContext(t.Context(), harness, append(strings.Fields(checklist), "--suite", program+" "+suite)...)
+		cmd.Dir = tillFolder(t, program)
 		return cmd
 	}
-	const checklist = "checklist ./system.yaml --faults lose-reply --first --parallel 2 --for 4m"
 	for suite, want := range reportLists() {
-		t.Run(strings.Fields(suite)[1], func(t *testing.T) { compareList(t, command(t, suite, checklist), want) })
+		t.Run(strings.Fields(suite)[1], func(t *testing.T) { compareList(t, command(t, suite), want) })
 	}
-	t.Run("skipped", func(t *testing.T) {
-		cmd := command(t, "suite skipped", "test ./system.yaml ./plan.yaml --tries 1")
-		must(t, os.WriteFile(filepath.Join(cmd.Dir, "plan.yaml"), []byte("{name: plan, needs: tests, timeline: [kill: api, restart: api]}"), 0o644))
-		compareList(t, cmd, unknown("each test skips itself").saying("no test ran"))
+	t.Run("single runs", func(t *testing.T) {
+		t.Parallel()
+		compareRuns(t, harness, program)
 	})
 	t.Run("the log of an unfit suite stays", func(t *testing.T) {
-		said, _ := command(t, "suite retried-order", checklist).CombinedOutput() // it must end with an error
+		said, _ := command(t, "suite retried-order").CombinedOutput() // it must end with an error
 		found := regexp.MustCompile(`its output is in\s+(\S+)`).FindSubmatch(said)
 		if found == nil {
 			t.Fatalf("%s", said)
@@ -49,4 +82,22 @@ func TestReports(t *testing.T) {
 		_, err := os.Stat(string(found[1]))
 		must(t, err)
 	})
+}
+
+// compareRuns starts more runs at once than t.Parallel would, because they mostly wait. It leaves room for the lists beside them.
+func compareRuns(t *testing.T, harness, program string) {
+	runEach(t, reportRuns(), max(1, *parallelFlag/2), func(t *testing.T, run reportRun) {
+		dir := tillFolder(t, program)
+		must(t, os.WriteFile(filepath.Join(dir, "plan.yaml"), []byte(run.plan), 0o644))
+		suite := program + " " + run.suite + " 2>&1 | cat"
+		cmd := exec.CommandContext(t.Context(), harness, "test", "./system.yaml", "./plan.yaml", "--tries", "1", "--seed", "1", "--suite", suite)
+		compareCall(t, cmd, dir, run.want)
+	})
+}
+
+// tillFolder returns a new folder with the file system.yaml.
+func tillFolder(t *testing.T, program string) string {
+	dir := namedFolder(t, "report")
+	must(t, os.WriteFile(filepath.Join(dir, "system.yaml"), fmt.Appendf(nil, tillSystem, program), 0o644))
+	return dir
 }

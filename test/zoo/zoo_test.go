@@ -42,8 +42,8 @@ func TestZoo(t *testing.T) {
 	runEach(t, choose(t), *parallelFlag, newZoo(t).compare)
 }
 
-func runEach(t *testing.T, chosen []combination, parallel int, test func(*testing.T, combination)) {
-	queue := make(chan combination)
+func runEach[C fmt.Stringer](t *testing.T, chosen []C, parallel int, test func(*testing.T, C)) {
+	queue := make(chan C)
 	var runners sync.WaitGroup
 	for range parallel { // not t.Parallel, whose limit suits tests that compute
 		runners.Go(func() {

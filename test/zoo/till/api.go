@@ -42,6 +42,8 @@ func newAPI(folder string) http.Handler {
 	mux.Handle("GET /jobs/{id}", query(a.stateOfJob))
 	mux.HandleFunc("PUT /uploads/{id}", a.saveWithoutSync)
 	mux.Handle("GET /uploads/", http.StripPrefix("/uploads", http.FileServer(http.Dir(folder))))
+	mux.Handle("POST /live/graphql", a.priceOr(`{"data": null, "errors": [{"message": "the provider is down"}]}`))
+	mux.Handle("POST /cached/graphql", a.priceOr(`{"data": {"price": 1100}}`))
 	return mux
 }
 
@@ -94,6 +96,17 @@ func (a *api) statementOrNothing(id string) (string, error) {
 	}
 	amounts, _ := a.statement(id) // the bug
 	return amounts, nil
+}
+
+// priceOr returns a route of GraphQL. Without the provider, it sends the fallback, also with the status 200.
+func (a *api) priceOr(fallback string) query {
+	return func(string) (string, error) {
+		_, err := a.pay.call("GET", "/ping", "")
+		if err != nil {
+			return fallback, nil
+		}
+		return `{"data": {"price": 1200}}`, nil
+	}
 }
 
 // inBackground returns a route that answers at once. It drops a job that fails.

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 )
@@ -41,6 +42,8 @@ func suites() map[string][]test {
 		"time-limit":            {withTimeLimit(buy("/orders"))},
 		"retried-renewal":       {withRetry(buy("/renewals")), alwaysFails},
 		"retried-order":         {withRetry(buy("/orders")), alwaysFails},
+		"live-price":            {shop.askPrice("/live/graphql")},
+		"cached-price":          {shop.askPrice("/cached/graphql")},
 		"skipped":               {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
 		"flaky":                 {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
 	}
@@ -57,6 +60,13 @@ func (p peer) post(route string) test {
 		_, err := p.call("POST", route, id)
 		return err
 	}
+}
+
+// askPrice looks only at the status, as a load generator does.
+func (p peer) askPrice(route string) test {
+	const requests = 20 // one run is enough to judge availability
+	ask := func(string) error { return p.post(route)(`{"query": "query Price { price }"}`) }
+	return steps(slices.Repeat([]test{ask}, requests)...)
 }
 
 func (p peer) logIn(id string) error {

@@ -24,9 +24,13 @@ func SameFailure(s Symptom, f Identity) bool {
 		return s.MayBe(f) || check.Rows().SameFamily(s.Check, f.Broad)
 	}
 	hasSameSite := one.Place == other.Place && (one.Call == other.Call || one.Request == other.Request)
-	isDoubledInOther := func(effect string) bool { return slices.Contains(other.Doubled, effect) }
-	hasSameDamage := one.Gist == other.Gist && slices.ContainsFunc(one.Doubled, isDoubledInOther)
+	hasSameDamage := one.Gist == other.Gist && (isPartOf(one.Doubled, other.Doubled) || isPartOf(other.Doubled, one.Doubled))
 	return one.Failed == other.Failed && (hasSameSite || hasSameDamage)
+}
+
+// isPartOf asks for all effects, because any retry may also double a harmless one, such as a row in a log.
+func isPartOf(effects, all []string) bool {
+	return len(effects) > 0 && !slices.ContainsFunc(effects, func(one string) bool { return !slices.Contains(all, one) })
 }
 
 // Is reports whether a symptom has just this identity. One from an older folder has no key, and still stands for all of its broad cause.

@@ -18,6 +18,7 @@ func TestSameFailure_OfSingleFaults(t *testing.T) {
 		"another site":     {attempt.Origin{Failed: "share", Place: "api", Gist: "two"}, false},
 		"another test":     {attempt.Origin{Failed: "move", Place: "api", Call: "POST"}, false},
 		"the same damage":  {attempt.Origin{Failed: "share", Place: "worker", Gist: "two", Doubled: mail}, true},
+		"further damage":   {attempt.Origin{Failed: "share", Place: "worker", Gist: "two", Doubled: []string{"mail", "ship"}}, false},
 		"in other words":   {attempt.Origin{Failed: "share", Place: "worker", Gist: "none", Doubled: mail}, false},
 	} {
 		if got := SameFailure(Symptom{Identity: Identity{Origin: c.Origin}}, Identity{Origin: found}); got != c.want {

@@ -171,15 +171,18 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 	control := controls[0]
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
 	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
-		v = v.without(control.Try.Shows).without(control.Try.QuotesErrorAs)
+		v = v.without(control.Try.Explains)
 	} else {
 		v = v.without(control.Try.HasTestOf)
 	}
+	mayBeStatus := func(f suite.Failure) bool { return run.Try.MayQuoteError(f) && control.Try.HasTestOf(f) }
 	switch {
 	case len(v.Failures) == 0, !hasSameErrors && !run.IsOvercome:
 		return reported
 	case len(v.Failures) < len(all.Failures):
 		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
+	case len(v.without(mayBeStatus).Failures) == 0:
+		return v.is(Odd, "that may be only its error, but it fails elsewhere if no work is done: let it check the status first")
 	}
 	return v.is(Wrong, "but not if the request is lost before any work is done")
 }

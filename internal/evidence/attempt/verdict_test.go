@@ -80,23 +80,26 @@ func TestDecide_AfterAnError(t *testing.T) {
 	overcome := Facts{Refusals: refused.Refusals, IsOvercome: true, RepeatsWrite: true}
 	wentOn, retried, both := ran(Faulty, twice).with(refused), ran(Faulty, twice).with(overcome), ran(Faulty, quotes, twice).with(refused)
 	clean, quoting := ran(Clean).with(refused), ran(Faulty, quotes).with(refused)
+	elsewhere := suite.Failure{Test: "order", Assertion: quotes.Assertion, Source: "assert status == 201"}
 	atCall := both.but(func(r *Run) { r.Nth = 1 })
 	wantDecisions(t, map[string]decision{
-		"the test quotes it":       {of(loseReply, quoting), Odd, Clean},
-		"so does the control":      {of(loseReply, quoting, ran(Clean, suite.Failure{Test: "order", Assertion: "503: gone"}).with(refused)), Reported, ""},
-		"that was no status":       {of(loseReply, quoting, clean, quoting), Wrong, ""},
-		"no work was done":         {of(lose, wentOn), Reported, ""},
-		"the work was done":        {of(loseReply, wentOn), Odd, Clean},
-		"the control fails too":    {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
-		"the control passes":       {of(loseReply, wentOn, clean, wentOn), Wrong, ""},
-		"the control misses":       {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false }), wentOn), Odd, ""},
-		"the control has no error": {of(loseReply, wentOn, ran(Clean)), Reported, ""},
-		"the data of another test": {of(loseReply, both, ran(Clean, quotes).with(refused), both), Odd, ""},
-		"a dependent test":         {of(lose, atCall, ran(Refused, quotes, twice)), Reported, ""},
-		"damage to the next test":  {of(lose, atCall, ran(Refused, quotes), atCall), Odd, ""},
-		"a crash":                  {of(request.KillCaller, wentOn), Reported, ""},
-		"a retry after a crash":    {of(request.KillCaller, retried, ran(Clean), retried), Wrong, ""},
-		"a retry after no work":    {of(lose, retried, retried), Odd, ""},
+		"the test quotes it":        {of(loseReply, quoting), Odd, Clean},
+		"so does the control":       {of(loseReply, quoting, ran(Clean, suite.Failure{Test: "order", Assertion: "503: gone"}).with(refused)), Reported, ""},
+		"the control stops earlier": {of(loseReply, quoting, ran(Clean, suite.Failure{Test: "order", Assertion: "0 == 1"}).with(refused), quoting), Odd, ""},
+		"or at another statement":   {of(loseReply, quoting, ran(Clean, elsewhere).with(refused), quoting), Odd, ""},
+		"that was no status":        {of(loseReply, quoting, clean, quoting), Wrong, ""},
+		"no work was done":          {of(lose, wentOn), Reported, ""},
+		"the work was done":         {of(loseReply, wentOn), Odd, Clean},
+		"the control fails too":     {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
+		"the control passes":        {of(loseReply, wentOn, clean, wentOn), Wrong, ""},
+		"the control misses":        {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false }), wentOn), Odd, ""},
+		"the control has no error":  {of(loseReply, wentOn, ran(Clean)), Reported, ""},
+		"the data of another test":  {of(loseReply, both, ran(Clean, quotes).with(refused), both), Odd, ""},
+		"a dependent test":          {of(lose, atCall, ran(Refused, quotes, twice)), Reported, ""},
+		"damage to the next test":   {of(lose, atCall, ran(Refused, quotes), atCall), Odd, ""},
+		"a crash":                   {of(request.KillCaller, wentOn), Reported, ""},
+		"a retry after a crash":     {of(request.KillCaller, retried, ran(Clean), retried), Wrong, ""},
+		"a retry after no work":     {of(lose, retried, retried), Odd, ""},
 	})
 }
 

@@ -1,6 +1,9 @@
 package suite
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Unusual returns the failures of a try that no calm try has.
 func (s Study) Unusual(t Try) []Failure {
@@ -10,8 +13,8 @@ func (s Study) Unusual(t Try) []Failure {
 // WithErrorsOf learns in which words tests report an error, from a try whose fault has let no work be done.
 func (s Study) WithErrorsOf(t Try) Study {
 	for _, f := range t.Failures {
-		if f.quotesOneOf(t.Errors) && !slices.Contains(s.errorWordings, f.wording()) {
-			s.errorWordings = append(slices.Clip(s.errorWordings), f.wording())
+		if f.quotesOneOf(t.Errors) && !slices.Contains(s.errorWordings, f.Source+f.wording()) {
+			s.errorWordings = append(slices.Clip(s.errorWordings), f.Source+f.wording())
 		}
 	}
 	return s
@@ -20,14 +23,28 @@ func (s Study) WithErrorsOf(t Try) Study {
 // IsStoppedByError reports whether a test has only failed on an error that it got, so that it needs no control. The 500 in
 // "assert 500 == 250" may be a balance. So a number counts as a status only in words that an error alone was seen to cause.
 func (s Study) IsStoppedByError(t Try, f Failure, halfDone bool) bool {
-	saysSoAsUsual := f.quotesOneOf(s.refusalsOf(t)) && slices.Contains(s.errorWordings, f.wording())
+	saysSoAsUsual := f.quotesOneOf(s.refusalsOf(t)) && slices.Contains(s.errorWordings, f.Source+f.wording())
 	return saysSoAsUsual || s.showsRefusal(t, f, Circumstances{AfterPass: true, HalfDone: halfDone}) || f.isTimeoutOfClient(t)
 }
 
-// QuotesErrorAs reports whether a test names the status of an error in a control, as it does in a failure. The rest of its words may differ.
-func (t Try) QuotesErrorAs(f Failure) bool {
-	quotesToo := func(known Failure) bool { return known.Test == f.Test && known.quotesOneOf(t.Errors) }
-	return f.quotesOneOf(t.Errors) && slices.ContainsFunc(t.Failures, quotesToo)
+// MayQuoteError reports whether a failure has a number that is also the status of an error of the try.
+func (t Try) MayQuoteError(f Failure) bool { return f.quotesOneOf(t.Errors) }
+
+// Explains reports whether a control with the same errors has a failure. One that may quote an error must come from the same statement,
+// as far as the report shows that, and the rest of its words may differ.
+func (t Try) Explains(f Failure) bool {
+	if !t.MayQuoteError(f) {
+		return t.Shows(f)
+	}
+	return t.hasGoneOnPast(f) || slices.ContainsFunc(t.Failures, func(known Failure) bool {
+		return known.Test == f.Test && known.statement() == f.statement() && t.MayQuoteError(known)
+	})
+}
+
+// statement identifies the first that has failed; "" if the report does not.
+func (f Failure) statement() string {
+	place, _, _ := strings.Cut(f.Course, "=")
+	return f.Source + place
 }
 
 // Shows is like Has, but the test may have gone on after that failure.

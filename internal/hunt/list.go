@@ -26,6 +26,7 @@ type listing struct {
 	isSurveyed bool // such a run is under way
 	surveys    int
 	isMoot     bool // the system fails without any fault
+	draft      draft
 }
 
 // openList leaves the list nil if the hunt has none.
@@ -33,7 +34,7 @@ func (h *Hunt) openList() error {
 	if !h.hasRounds {
 		return nil
 	}
-	h.list = &listing{}
+	h.list = &listing{draft: h.newDraft()}
 	earlier, err := h.o.Folder.Checklist()
 	if earlier == nil || err != nil {
 		return err
@@ -43,6 +44,7 @@ func (h *Hunt) openList() error {
 	h.knowledge.suiteTime = seconds(earlier.Pass)
 	study, err := h.o.Folder.Calibration()
 	h.o.Trials.Recall(study)
+	h.o.Trials.KnowTests(earlier.Tests)
 	return err
 }
 
@@ -115,10 +117,11 @@ func (h *Hunt) isNarrowing() bool {
 	return h.list.isMade() && !h.list.isMoot && h.list.driver.IsSearching()
 }
 
-// makeList lists the faults after the calm beginning of a run. The caller holds mu.
-func (h *Hunt) makeList(source checklist.Source, unseen blindspot.Set, selection runfolder.Selection) error {
+// makeList lists the faults of the draft. The caller holds mu.
+func (h *Hunt) makeList(selection runfolder.Selection) error {
 	l := h.list
-	items, rare := checklist.List(source)
+	items, rare, unseen := l.draft.items, l.draft.rare, l.draft.unseen
+	l.draft = draft{}
 	var own []checklist.Item
 	for _, i := range items {
 		if h.isOwn(i) {

@@ -32,9 +32,11 @@ type listRun struct {
 	end  time.Time        // when it is cancelled; zero: never
 	err  error            // of the hunt's own files, between two steps
 
-	surveyed  *checklist.Source // what it had shown before each test ran alone; nil: they have not
-	cancel    func()
-	isSpoiled bool // see [runfolder.Selection]
+	onlyTest string // see [trial.Spec]
+
+	surveyed *checklist.Source // what it had shown before each test ran alone; nil: they have not
+	cancel   func()
+	isSpent  bool // it has made its survey, and cannot go on with faults
 }
 
 // beginListRun returns nil if there is nothing to do. The caller holds mu.
@@ -46,13 +48,14 @@ func (h *Hunt) beginListRun(place *turn) (_ *listRun, err error) {
 	if l := h.list; l.driver == nil {
 		l.isSurveyed = true
 		l.surveys++
-		r.plan, err = h.o.Drawer.Around(surveySteps(h.system))
+		r.plan, err = h.o.Drawer.Around(surveySteps(h.system), l.draft.template())
 	} else {
 		r.copy, err = l.driver.Begin(h.terms())
 		if r.copy == nil { // the time has just run out
 			return nil, err
 		}
 		r.plan = r.copy.Plan()
+		r.onlyTest = r.copy.OnlyTest()
 		r.end = h.endOfHalving(r.copy.SearchBegan())
 	}
 	m := h.o.Folder.Manifest
@@ -87,7 +90,8 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	defer r.cancel()
 	s := trial.Spec{Dir: filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(r.run.Number)), Progress: report, Stepwise: true}
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
-	s.NoStudy = r.copy != nil && r.copy.OnlyWarns()
+	s.OnlyTest = r.onlyTest
+	s.NoStudy = r.onlyTest != "" || (r.copy != nil && r.copy.OnlyWarns())
 	if r.copy == nil || !r.copy.IsAlone() {
 		s.Decided = judge.FailedBesideAttempts
 	}
@@ -97,7 +101,7 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	h.noteLength(ran, place, time.Since(began))
 	h.progress.UnderWay--
 	h.mu.Unlock()
-	if r.isSpoiled {
+	if r.isSpent {
 		r.abandon()
 		return errors.Join(r.err, os.RemoveAll(s.Dir))
 	}
@@ -134,7 +138,7 @@ func (r *listRun) abandon() {
 // conclude gives the driver a run that has ended.
 func (r *listRun) conclude(ran trial.Case) error {
 	h, folder := r.hunt, &runfolder.Folder{Dir: ran.Spec.Dir}
-	look, err := h.lookAt(folder, true)
+	look, _, err := h.lookAt(folder, true)
 	if err != nil {
 		r.abandon()
 		return err
@@ -154,19 +158,18 @@ func (r *listRun) conclude(ran trial.Case) error {
 }
 
 // lookAt reads a run for the driver, apart from its faults and its result.
-func (h *Hunt) lookAt(folder *runfolder.Folder, withRequests bool) (look listdriver.Look, err error) {
+func (h *Hunt) lookAt(folder *runfolder.Folder, withRequests bool) (look listdriver.Look, commands runfolder.Commands, err error) {
 	if err := runfolder.HideSecretsOfCommands(folder, h.system); err != nil {
-		return look, err
+		return look, commands, err
 	}
-	commands, err := folder.Commands()
+	commands, err = folder.Commands()
 	look.ChecksWrite = slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
-	look.RanNoTest = ranNoTest(commands)
 	look.Attempts = judge.Attempts(commands)
 	look.HasAllChecks = h.system.Has(system.NoLoad) || checksEachRound(commands)
 	if withRequests && err == nil {
 		look.Source, err = h.survey(folder, commands)
 	}
-	return look, err
+	return look, commands, err
 }
 
 // nextSteps is called whenever the run has carried out its plan: see [runner.Options.Stepwise].
@@ -174,7 +177,7 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 	h := r.hunt
 	isChecking := r.copy != nil && r.copy.IsChecking()
 	reached, faults, took, roundErr := r.endRound(folder)
-	look, lookErr := h.lookAt(folder, isChecking || r.copy == nil)
+	look, commands, lookErr := h.lookAt(folder, isChecking || r.copy == nil)
 	look.Faults = faults
 	var judgeErr error
 	if isChecking {
@@ -191,10 +194,12 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 		return nil
 	}
 	r.noteRound(reached, faults, took)
-	h.list.learnStarts(folder, r.turn.length())
+	if r.onlyTest == "" {
+		h.list.learnStarts(folder, r.turn.length())
+	}
 	terms := h.terms()
 	terms.IsLate = h.elapsed() >= h.o.For
-	if r.copy == nil && look.RanNoTest { // no fault could be judged
+	if r.copy == nil && ranNoTest(commands) { // no fault could be judged
 		h.list.surveys = mostSurveys
 		return nil
 	}
@@ -204,8 +209,8 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 			r.plan = longer
 			return longer
 		}
-		r.err = errors.Join(err, r.endSurvey(folder, look.Source))
-		if r.isSpoiled {
+		r.err = errors.Join(err, r.endSurvey(folder, commands, look.Source))
+		if r.isSpent || r.err != nil {
 			r.cancel()
 			return nil
 		}

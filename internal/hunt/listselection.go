@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"errors"
 	"slices"
 	"time"
 
@@ -17,7 +16,7 @@ const shortSuite = 3 * time.Second
 // The caller holds mu.
 func (r *listRun) withEachTest(source checklist.Source) (*plan.Plan, error) {
 	h := r.hunt
-	if r.surveyed != nil || !h.o.OnlyList || !source.Survey.HasSites() || h.knowledge.suiteTime < shortSuite {
+	if r.surveyed != nil || !h.o.OnlyList || h.list.draft.template() != "" || !source.Survey.HasSites() || h.knowledge.suiteTime < shortSuite {
 		return nil, nil
 	}
 	r.surveyed = &source
@@ -27,20 +26,29 @@ func (r *listRun) withEachTest(source checklist.Source) (*plan.Plan, error) {
 	return grown.Checked()
 }
 
-// endSurvey makes the list. The caller holds mu.
-func (r *listRun) endSurvey(folder *runfolder.Folder, source checklist.Source) error {
-	h := r.hunt
+// endSurvey makes the list, unless another template needs its survey. The caller holds mu.
+func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands, source checklist.Source) (err error) {
+	h, selection := r.hunt, commands.Selection
 	if r.surveyed != nil {
 		source = *r.surveyed
 	}
-	commands, err := folder.Commands()
-	selection := commands.Selection
-	if err == nil && len(selection.Tests) > 0 {
+	if len(selection.Tests) > 0 {
 		source.Reach, err = checklist.NewReach(servicesOf(h.system), selection.Tests, folder.EachRequest)
+		if err != nil {
+			return err
+		}
 		source.Reach.Untangle(source.Survey)
 		h.list.stored.OneTest = source.Reach.TestTime()
+		for _, t := range selection.Tests {
+			h.list.stored.Tests = append(h.list.stored.Tests, t.Name)
+		}
+		h.o.Trials.KnowTests(h.list.stored.Tests)
 	}
-	r.isSpoiled = selection.IsSpoiled
-	unseen, unseenErr := h.blindSpots(folder, source)
-	return errors.Join(err, unseenErr, h.makeList(source, unseen, selection))
+	isWhole, err := h.list.draft.add(folder, commands, source)
+	r.isSpent = selection.IsSpoiled || !isWhole
+	if err != nil || !isWhole {
+		h.list.surveys = 0
+		return err
+	}
+	return h.makeList(selection)
 }

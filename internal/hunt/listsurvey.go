@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 
-	"whitewater/internal/hunt/blindspot"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -50,16 +49,6 @@ func servicesOf(sys *system.System) func(node string) string {
 		}
 		return services[node]
 	}
-}
-
-// blindSpots reads those of the run from which the list is made.
-func (h *Hunt) blindSpots(folder *runfolder.Folder, source checklist.Source) (blindspot.Set, error) {
-	traffic := blindspot.NewTraffic(servicesOf(h.system))
-	requestsErr := folder.EachRequest(traffic.Add)
-	commands, commandsErr := folder.Commands()
-	all := blindspot.Union(traffic.Set(h.system.Roles, source.Completed), blindspot.OfTests(commands))
-	all.Add(blindspot.ChangingCall, source.Survey.ChangingCalls()...)
-	return all, errors.Join(requestsErr, commandsErr)
 }
 
 func ranNoTest(commands runfolder.Commands) bool {

@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
@@ -33,6 +34,9 @@ func (u *userSuite) passesButForLeftovers() (numbers []int) {
 		}
 		tries := u.commands.triesOf(x)
 		deciding := tries[max(0, len(tries)-suite.DecidingFailures):]
+		if len(u.repeatsAloneBefore(x)) >= suite.DecidingFailures { // the system may still have been recovering before these
+			deciding = tries[len(tries)-1:]
+		}
 		if !slices.ContainsFunc(deciding, hasOtherCause) && !slices.ContainsFunc(x.Seen.Failures, hadCleanedUp) {
 			numbers = append(numbers, x.Number)
 		}
@@ -43,7 +47,10 @@ func (u *userSuite) passesButForLeftovers() (numbers []int) {
 // missedCleanup reports whether a test may have been kept from cleaning up, right before its failure began to last. Otherwise the system
 // may have brought back what the test had removed.
 func (u *userSuite) missedCleanup(f suite.Failure, study suite.Study) bool {
-	tries := u.commands.suiteTries()
+	isOfOther := func(x runfolder.Execution) bool {
+		return !x.Suite || x.To == 0 || (x.Test != "" && x.Test != f.Test && !strings.HasPrefix(f.Test, x.Test+"/"))
+	}
+	tries := slices.DeleteFunc(slices.Clone(u.commands.Executions), isOfOther)
 	first := len(tries) - 1 // of the tries with the failure, since the test has last passed
 	passed := first
 	for ; passed >= 0 && !hasPassedTest(tries[passed], f); passed-- {

@@ -71,10 +71,21 @@ func (u *userSuite) lastingFailure(f check.Finding) (runfolder.Execution, bool) 
 // luck says whether flakiness explains a lasting failure.
 func (u *userSuite) luck(last runfolder.Execution) suite.Luck {
 	var tries []suite.Try
-	for _, x := range u.commands.triesOf(last) {
+	whole := u.commands.triesOf(last)
+	for _, x := range slices.Insert(whole, len(whole)-1, u.repeatsAloneBefore(last)...) {
 		tries = append(tries, x.Seen)
 	}
 	return u.study().Luck(tries)
+}
+
+// repeatsAloneBefore returns the runs of a failed test that have stood in for whole tries, right before the last of those.
+func (u *userSuite) repeatsAloneBefore(last runfolder.Execution) []runfolder.Execution {
+	whole := u.commands.triesOf(last)
+	if len(whole) < 2 || !last.Kind.IsLast() {
+		return nil
+	}
+	between := slices.Clone(u.commands.Executions[whole[len(whole)-2].Number:whole[len(whole)-1].Number])
+	return slices.DeleteFunc(between, func(x runfolder.Execution) bool { return x.Test == "" })
 }
 
 func (u *userSuite) flakySuite(f check.Finding) []trouble {

@@ -185,6 +185,7 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 type StudyNeed struct {
 	Slowest time.Duration // the longest time of a request in the tries that are in question
 	NoKills bool          // none of them can have found the leftovers of another
+	Stuck   suite.Failure // the only one of a suite that has not passed again; empty if there are others
 }
 
 // NeedsStudy reports whether experiments with the suite could change the verdict or the warnings of a run.
@@ -207,12 +208,19 @@ func NeedsStudy(result runfolder.Result) (need StudyNeed, needs bool) {
 			return need, false
 		}
 	}
-	hasLasted := func(x runfolder.Execution) bool { return x.Outcome == runfolder.Failed && !j.suite.isCalm(x) }
+	hasLasted := func(x runfolder.Execution) bool {
+		return x.Outcome == runfolder.Failed && !j.suite.isCalm(x) && !j.commands.countsAsPassed(x)
+	}
 	isAllowedAnyway := func(f check.Finding) bool {
 		_, isLasting := j.suite.lastingFailure(f)
 		return isLasting && f.Excuse == excuseUnnoticed
 	}
-	lasts := slices.ContainsFunc(j.commands.suiteTries(), hasLasted) && !slices.ContainsFunc(result.Findings, isAllowedAnyway)
+	tries := j.commands.suiteTries()
+	last := slices.IndexFunc(tries, hasLasted)
+	lasts := last >= 0 && !slices.ContainsFunc(result.Findings, isAllowedAnyway)
+	if lasts && len(tries[last].Seen.Failures) == 1 {
+		need.Stuck = tries[last].Seen.Failures[0]
+	}
 	need.NoKills = !lasts
 	for _, s := range j.suite.seen {
 		need.Slowest = max(need.Slowest, s.try.Slowest)

@@ -73,7 +73,7 @@ func (r *run) prepareCommands(ctx context.Context) error {
 	r.commands, err = app.NewCommands(r.setting(), app.CommandsOptions{
 		Chosen: chosen, Seed: r.o.Seed + r.o.Salt, Clients: cmp.Or(r.plan.Load.Clients, defaultClients), OnDriven: r.watch.count,
 		Requests: &r.requests, Steady: r.steady, Settling: r.settling, Timeouts: r.timeouts, SuiteWatcher: r.watchSuite(),
-		IgnoredTests: r.o.Learned.IgnoredTests,
+		Tests: testcmd.Tests{Passing: r.o.Learned.Tests, Ignored: r.o.Learned.IgnoredTests, Only: r.o.OnlyTest},
 	})
 	if err != nil {
 		return err

@@ -29,6 +29,7 @@ type runRequest struct {
 	Lines          []int // see plan.Plan.Lines
 	StepPause      time.Duration
 	Learned        Learned
+	OnlyTest       string
 	Salt           uint64
 	StudyPatience  time.Duration
 	NoLastChecks   bool
@@ -73,7 +74,7 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
 		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
 		Learned: o.Learned, Salt: o.Salt, NoLastChecks: o.NoLastChecks, Stepwise: o.Stepwise,
-		StudyPatience: o.StudyPatience, StudyScope: o.StudyScope,
+		StudyPatience: o.StudyPatience, StudyScope: o.StudyScope, OnlyTest: o.OnlyTest,
 	})
 	defer stop()
 	last := relay(ctx, process, o, folder)

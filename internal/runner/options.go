@@ -58,6 +58,9 @@ type Options struct {
 	// unchanged, the checks are made, and it is called again with a folder that can be judged.
 	Stepwise bool
 
+	// OnlyTest is one of Learned.Tests, and takes the place of the suite in the whole run. It may be "".
+	OnlyTest string
+
 	Learned       Learned
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
 	NoLastChecks  bool          // the run only observes the suite under faults, and is not judged
@@ -71,6 +74,7 @@ type Options struct {
 // Learned is what earlier runs of the system have shown.
 type Learned struct {
 	IgnoredTests []string // of the suite: they fail without faults, although it exits with 0
+	Tests        []string // all others, if they were run one by one
 
 	Steady      steady.State
 	ChecksWrite bool // the last checks change the system, so checkpoints leave them out

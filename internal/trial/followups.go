@@ -46,6 +46,12 @@ func ofEachRun() []FollowUp {
 // ofASuite returns the follow-ups for a run in which the user's suite has failed.
 func ofASuite() []FollowUp {
 	return []FollowUp{{
+		Name:    "leftovers of one test",
+		When:    "One test of [a long suite](../guides/suite.md#a-long-suite) keeps failing after the faults of a checklist.",
+		Runs:    "That test alone on a fresh copy of the system, where it cannot clean up. Once for each test in a command.",
+		Outcome: "If it then fails in the same way, the other tests judge the run, and no calibration is needed.",
+		applies: (*inquiry).hasOneStuckTest, make: (*inquiry).seekLeftoversAlone,
+	}, {
 		Name:    "calibration of the suite",
 		When:    "Only the suite has failed, and its own behaviour may explain that.",
 		Runs:    fmt.Sprintf("[Calibration](../guides/suite.md#calibration) on a fresh copy of the system. A command completes at most %d calibrations.", mostStudies),

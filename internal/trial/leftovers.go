@@ -35,7 +35,7 @@ func (q *inquiry) seekLeftovers(ctx context.Context) error {
 			continue
 		}
 		made++
-		aimed, err := q.aimAt(ctx, try)
+		aimed, err := q.aimAt(ctx, try, "")
 		if err != nil {
 			return err
 		}
@@ -63,13 +63,16 @@ func (k *studied) hasAimedAt(try suite.Try) bool {
 	})
 }
 
-func (q *inquiry) aimAt(ctx context.Context, try suite.Try) (suite.Study, error) {
+// aimAt interrupts the tests that have failed in a try. It runs only one test, or all for "".
+func (q *inquiry) aimAt(ctx context.Context, try suite.Try, only string) (suite.Study, error) {
 	p, patience, err := runner.StudyPlan(q.Spec.Plan, 0)
 	if err != nil {
 		return suite.Study{}, err
 	}
 	s := q.Spec.beside(p, ".study").withPurpose("a control run, to see whether a test only fails on its own old data", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: mostStudies + 1, Patience: patience, Scope: suite.Scope{Aim: &try}}
+	s.OnlyTest = only
+	s.tests = q.trials.singles.known()
 	outcome, err := q.trials.runner.Run(ctx, s)
 	if ctx.Err() != nil || testcmd.IsUnfitSuite(err) {
 		err = nil

@@ -33,7 +33,9 @@ func (r *Processes) Run(ctx context.Context, s Spec) (Outcome, error) {
 		o.NextRound = untilFailure(ctx, o.NextRound)
 	}
 	result, err := s.Holder.run(ctx, s.Plan, o)
-	r.learned.add(s.Dir)
+	if s.OnlyTest == "" {
+		r.learned.add(s.Dir)
+	}
 	outcome := Outcome{Result: result, RefusedCalls: cluster.RefusedCalls(s.Dir)}
 	outcome.Need, outcome.NeedsStudy = judge.NeedsStudy(result)
 	return outcome, err
@@ -53,6 +55,8 @@ func (r *Processes) options(s Spec) runner.Options {
 	o.Switch = s.Switch
 	o.StepPause = s.StepPause
 	o.Learned = r.learned.get()
+	o.Learned.Tests = s.tests
+	o.OnlyTest = s.OnlyTest
 	return o
 }
 

@@ -26,8 +26,11 @@ type Spec struct {
 
 	// IsOneOfMany means that runs with all other faults follow. Its study of the suite then waits long enough for those, too.
 	IsOneOfMany bool
-	// NoStudy means that a failure of the run will be only a warning, which is not worth a study.
+	// NoStudy means that a failure of the suite will not count, and so is not worth a study.
 	NoStudy bool
+	// OnlyTest is all that the run needs of the suite. It gets the whole suite if that test cannot run alone on a new system.
+	OnlyTest string
+	tests    []string // see [runner.Learned]
 
 	// See [runner.Options] for these. Each may be nil.
 	Progress  func(stage.Progress)

@@ -31,6 +31,8 @@ type studied struct {
 	confirmed map[string]suite.Repeats // by form; these wrong results need no more repeats
 	controls  map[string]suite.Control // by the key of a sighting
 	repeating map[string]*sync.Mutex   // by form; only one run repeats each wrong result at a time
+
+	aimedAlone []string // the tests that were interrupted without the others
 }
 
 // lockStudied waits until no other run makes experiments with the suite. The caller must unlock the result.

@@ -22,6 +22,7 @@ type Trials struct {
 
 	needs      needs
 	studied    studied
+	singles    singles
 	hasStarted atomic.Bool // in some run
 }
 
@@ -88,7 +89,8 @@ func (t *Trials) runWith(ctx context.Context, s Spec, table []FollowUp) (Case, e
 		q.Spec.Stepwise = false
 		q.Spec.NextRound = nil // a repeat has the rounds of the first run
 	}
-	q.outcome, q.err = t.runner.Run(ctx, s)
+	q.Spec.OnlyTest = "" // a repeat has the whole suite
+	q.outcome, q.err = t.runNarrowly(ctx, s)
 	q.Result = q.outcome.Result
 	q.PassesOtherwise = q.Result.Verdict == check.Pass
 	if q.err == nil && !q.Result.Interrupted && !FailedToStart(q.Result) {

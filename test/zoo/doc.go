@@ -17,5 +17,7 @@
 // effects_test.go runs checklists on the program in desk, whose writes do not look like writes.
 // servers_test.go and recovery_test.go have services with scenarios of their own.
 // checklist_test.go runs checklists on the shop, and ticks_test.go on the program in till, whose bugs only an aimed fault shows.
+// templates_test.go gives till load scripts, of which only the second template shows its bug.
+//
 // reports_test.go gives till suites whose exit code hides what their report says, and routes whose status hides an error.
 package zoo

@@ -24,6 +24,8 @@ func TestSelection(t *testing.T) {
 		"long,misspelled":  {"nothing", fail("a selection without a test gives no tick").saying("no test was reported").saying(twice)},
 		"long-with-a-pair": {chosen, fail("the test that checks cannot run alone").saying("slower: test_b").saying(twice)},
 		"long-and-sound":   {chosen, pass("a test that fails alone accuses nobody").saying("3 of 4 tests").saying("0 warnings")},
+
+		"long-with-a-fixed-name": {chosen, pass("a test trips over its own data").saying("the other 10 tests").notSaying("so calibration")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -114,9 +114,6 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 	if d.System.Has(system.NoLoad) {
 		m.Scope = system.OnlyHealth
 	}
-	if f.OnlyList && len(d.Templates) > 1 {
-		m.Scope = fmt.Sprintf("only the test template %s was run: give each other one to --tests", d.Templates[0])
-	}
 	if m.Shard, m.Shards, err = f.share(); err != nil {
 		return nil, err
 	}

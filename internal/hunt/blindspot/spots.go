@@ -12,6 +12,7 @@ const (
 	Subscribed   Kind = "subscription"
 	Uncalled     Kind = "no-request"
 	Rare         Kind = "rare"
+	SharedFaults Kind = "shared-faults"
 	ChangingCall Kind = "changing-call"
 	Parallel     Kind = "parallel-tests"
 	BesideLoad   Kind = "other-load"
@@ -40,6 +41,7 @@ func wordings() []Spot {
 		{Kind: ChangingCall, What: "calls that differ from run to run", Remedy: "Make them in each run, and use a number or a UUID for a random part of a path"},
 		{Kind: Parallel, What: "single calls of parallel tests", Remedy: "These ticks are samples, so run the tests one at a time"},
 		{Kind: BesideLoad, What: "single calls beside other load", Remedy: "These ticks are samples, so begin a new list with the suite alone"},
+		{Kind: SharedFaults, What: "templates at the faults that an earlier one has too", Remedy: "To try those with their checks, name one of their folders with --tests"},
 		{Kind: Skipped, What: "skipped tests", Remedy: "Give them what they need to run"},
 		{Kind: Failing, What: "tests that also fail without faults", Remedy: "They judge nothing until they pass"},
 		{Kind: UnreadReport, What: "reports that cannot be read", Remedy: "Let the suite write well-formed JUnit XML"},

@@ -30,6 +30,8 @@ type Item struct {
 	// Writes chooses among the requests of that name by the writes of their transaction; "": any request.
 	Writes request.Names `json:"writes,omitempty"`
 
+	Template string `json:"template,omitempty"` // of the test commands that cause it; "": the first
+
 	Sites []Site   `json:"sites,omitempty"` // see [Item.IsAttempt]
 	Picks [][]Pick `json:"picks,omitempty"` // for each site; see [Item.Pick]
 
@@ -39,6 +41,14 @@ type Item struct {
 	NeedsOneClient bool `json:"one_client,omitempty"`
 	// OnlyWarns means that sound systems may fail under it, and the user has not asked for it.
 	OnlyWarns bool `json:"only_warns,omitempty"`
+}
+
+// Under gives some items their template.
+func Under(template string, items []Item) []Item {
+	for n := range items {
+		items[n].Template = template
+	}
+	return items
 }
 
 // The subjects that are no request.

@@ -184,6 +184,7 @@ func (l *lister) addLink(on link) {
 	l.addFirst(slices.Concat(effects, reads), Item{Kind: OnLink, Fault: "rate limit", Aim: request.Aim{Then: request.Throttle}})
 	l.addFirst(all, Item{Kind: OnLink, Fault: "deadlock", Aim: request.Aim{Then: request.Abort}})
 	l.addFirst(all, Item{Kind: Series, Fault: "many deadlocks", Aim: request.Aim{Then: request.Abort, Times: seriesLength}, IsOptional: true})
+	l.addDeadlocks(all)
 	l.addLateLogin(on, slices.Concat(reads, effects))
 	l.addHangs(on, effects, reads)
 }

@@ -255,3 +255,24 @@ func TestList_TakesARandomWordForAValue(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestList_AbortsEachWriteOfATransactionWithoutASuite(t *testing.T) {
+	transaction := func(write string) []request.Record {
+		return checklisttest.Connection("api", "db", "BEGIN", write, "UPDATE log", "COMMIT after UPDATE log")
+	}
+	records := checklisttest.Passes(3, transaction("UPDATE a"), transaction("UPDATE b"), checklisttest.Connection("api", "db", "UPDATE c"))
+	source := checklisttest.Source(checklisttest.Drawer(t), records, nil)
+	for n := range source.Totals.Totals {
+		source.Totals.Totals[n].Allows = []request.Action{request.Abort}
+	}
+	items, _ := checklist.List(source)
+	hits := map[string]int{}
+	for _, i := range items {
+		if i.Aim.Then == request.Abort && i.Subject != checklist.OfConnections {
+			hits[i.Subject] = i.Tries
+		}
+	}
+	if want := map[string]int{"UPDATE a": 1, "UPDATE b": 1, "UPDATE log": 2}; !reflect.DeepEqual(hits, want) {
+		t.Errorf("got %v, want %v", hits, want)
+	}
+}

@@ -40,9 +40,10 @@ type Timing struct {
 }
 
 // isSlow reports whether a service starts so slowly that a further attempt at a fault costs more than a longer wait for its request.
-func (t Timing) isSlow() bool { return t.slowestStart() > 5*time.Second }
+func (t Timing) isSlow() bool { return t.SlowestStart() > 5*time.Second }
 
-func (t Timing) slowestStart() (slowest time.Duration) {
+// SlowestStart returns that of the services.
+func (t Timing) SlowestStart() (slowest time.Duration) {
 	for _, start := range t.Starts {
 		slowest = max(slowest, start)
 	}

@@ -60,3 +60,26 @@ func (l *lister) writeInside(t *transaction) (write route, isOwn bool) {
 	}
 	return t.writes[0], false
 }
+
+// addDeadlocks aborts each write of a transaction, because each has its own error handling. With a suite, the sites of one item do that.
+// Without one, a fault cannot choose its transaction. So it hits as many requests as there are transactions with that write.
+func (l *lister) addDeadlocks(routes []route) {
+	if l.Survey.HasSites() {
+		return
+	}
+	within := map[route]int{}
+	for _, commit := range routes {
+		for _, t := range l.Survey.routes[commit].transactions {
+			for n, write := range t.writes {
+				if l.recurs(write, t.times) && !slices.Contains(t.writes[:n], write) {
+					within[write]++
+				}
+			}
+		}
+	}
+	for _, one := range routes {
+		if within[one] > 0 {
+			l.add(Item{Kind: NotDone, Fault: "deadlock", Aim: one.aim(request.Abort), Tries: within[one], IsOptional: true})
+		}
+	}
+}

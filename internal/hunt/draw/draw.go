@@ -122,8 +122,8 @@ func (d Drawer) complete(s style, steps []plan.Step, description string, seed ui
 	return p.Checked()
 }
 
-// Around returns the plan that has some steps, with the usual cluster and the usual load.
-func (d Drawer) Around(steps []plan.Step) (*plan.Plan, error) {
+// Around returns the plan that has some steps, with the usual cluster and the usual load. The template "" is the first.
+func (d Drawer) Around(steps []plan.Step, template string) (*plan.Plan, error) {
 	s := style{load: plan.LoadSpec{Clients: 8, Rate: 200}}
 	if d.System.Has(system.Clients) {
 		w := d.workloads()[0]
@@ -131,7 +131,7 @@ func (d Drawer) Around(steps []plan.Step) (*plan.Plan, error) {
 		s.expect = atLeastOne(w)
 	}
 	if len(d.Templates) > 1 {
-		s.load.Template = d.Templates[0]
+		s.load.Template = cmp.Or(template, d.Templates[0])
 		d.Templates = nil
 	}
 	return d.complete(s, steps, "Made for a checklist.", 0)

@@ -25,6 +25,8 @@ type Checklist struct {
 	Pass float64 `json:"pass,omitempty"`
 	// OneTest is how long a test takes alone; 0: each attempt runs the whole suite.
 	OneTest time.Duration `json:"one_test,omitempty"`
+	// Tests has all of the suite, if single ones can be chosen.
+	Tests []string `json:"tests,omitempty"`
 	// Start is how long the system needs until the first fault, and Starts how long each service needs.
 	Start  time.Duration            `json:"start,omitempty"`
 	Starts map[string]time.Duration `json:"starts,omitempty"`

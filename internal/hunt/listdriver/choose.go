@@ -114,7 +114,7 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 	var batch []*task
 	for _, t := range special {
 		isAlike := t.entry.Kind == first.entry.Kind || (!t.entry.NeedsNewSystem() && !first.entry.NeedsNewSystem())
-		if isAlike && d.fits(batch, t) {
+		if isAlike && t.entry.Template == first.entry.Template && d.fits(batch, t) {
 			batch = append(batch, t)
 		}
 	}
@@ -176,10 +176,10 @@ func (d *Driver) busyBefore(c *Copy) (n int) {
 // and only one further copy gets any other.
 func (c *Copy) following(round []*task, terms Terms) []*task {
 	d := c.d
-	if part := d.nextPart(terms, false); len(part) > 0 && len(round) == 0 {
+	if part := d.nextPart(terms, false); len(part) > 0 && len(round) == 0 && part[0].entry.Template == c.template {
 		return part
 	}
-	all := d.waiting(terms)
+	all := slices.DeleteFunc(d.waiting(terms), func(t *task) bool { return t.entry.Template != c.template })
 	if d.sizeOf(round) >= d.roundSize() {
 		return nil
 	}

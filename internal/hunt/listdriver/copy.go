@@ -28,8 +28,6 @@ const quickSteps = 6
 type Look struct {
 	Faults   []check.Fault
 	Attempts []attempt.Judged
-	// RanNoTest means that the suite has passed, but never with a test.
-	RanNoTest bool
 
 	// These are set only after the checks of a round.
 	Result       runfolder.Result
@@ -40,8 +38,10 @@ type Look struct {
 
 // Copy is one running system.
 type Copy struct {
-	d    *Driver
-	plan *plan.Plan
+	d        *Driver
+	plan     *plan.Plan
+	template string // see [checklist.Item]
+	onlyTest string
 
 	round      []*try // since the last checkpoint
 	rounds     int    // that have passed
@@ -81,7 +81,10 @@ func (d *Driver) Begin(terms Terms) (*Copy, error) {
 	if len(tasks) == 0 {
 		return nil, nil
 	}
-	c := &Copy{d: d, isAlone: len(tasks) == 1 && tasks[0].part > 0}
+	c := &Copy{d: d, template: tasks[0].entry.Template, isAlone: len(tasks) == 1 && tasks[0].part > 0}
+	if t := tasks[0]; c.isAlone && d.isNewlyWrong(t) && t.tries == 0 {
+		c.onlyTest = t.Test
+	}
 	p, err := d.planOf(c.take(tasks), terms.Timing)
 	c.plan = p
 	d.copies = append(d.copies, c)
@@ -99,7 +102,7 @@ func (d *Driver) planOf(tries []*try, timing checklist.Timing) (*plan.Plan, erro
 	case !d.isNewlyWrong(tries[0].task):
 		steps = append(checklist.Calm(calmTime), steps...)
 	}
-	p, err := d.o.Drawer.Around(steps)
+	p, err := d.o.Drawer.Around(steps, tries[0].Template)
 	if err == nil && tries[0].NeedsOneClient {
 		p.Load.Clients = 1
 	}
@@ -157,6 +160,9 @@ func (c *Copy) Plan() *plan.Plan { return c.plan }
 // IsAlone reports whether any failure settles all that the copy is for.
 func (c *Copy) IsAlone() bool { return c.isAlone }
 
+// OnlyTest returns the test that is enough for a new copy; "": it needs the suite. If a wrong result stays away, its next try has all.
+func (c *Copy) OnlyTest() string { return c.onlyTest }
+
 // OnlyWarns reports whether no fault of the copy can fail.
 func (c *Copy) OnlyWarns() bool { return len(c.round) > 0 && c.round[0].OnlyWarns }
 
@@ -205,9 +211,9 @@ func (c *Copy) mustMakeRoom(terms Terms) bool {
 	return len(c.d.copies) >= c.d.o.Copies && len(c.d.nextPart(terms, true)) == 1 && !slices.ContainsFunc(c.d.copies, isEnding)
 }
 
-func (c *Copy) isStuck() bool {
-	return slices.ContainsFunc(c.round, func(one *try) bool { return one.judged != nil && one.judged.IsStuck })
-}
+func (c *Copy) isStuck() bool { return slices.ContainsFunc(c.round, (*try).isStuck) }
+
+func (one *try) isStuck() bool { return one.judged != nil && one.judged.IsStuck }
 
 func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 	c.isChecking = false
@@ -219,7 +225,7 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 		return nil, nil
 	}
 	r.survive()
-	c.d.Add(checklist.FollowUps(look.Source, c.d.items(), look.Faults)...)
+	c.addFollowUps(look)
 	c.round = nil
 	c.rounds++
 	steps := c.d.stepsOf(c.take(next), terms.Timing)
@@ -227,6 +233,10 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 		return nil, err
 	}
 	return c.grow(append([]plan.Step{{Name: fmt.Sprint("checkpoint-", c.rounds), Action: step.NewCheckpoint()}}, steps...))
+}
+
+func (c *Copy) addFollowUps(look Look) {
+	c.d.Add(checklist.Under(c.template, checklist.FollowUps(look.Source, c.d.items(), look.Faults))...)
 }
 
 // grow checks only the new steps, because that is slow for a long plan. They all have names, and refer to no earlier one.

@@ -139,7 +139,11 @@ func (d *Driver) Progress(timing checklist.Timing) Progress {
 			p.Tried++
 		}
 	}
+	var starts time.Duration
 	for t := range d.openTasks() {
+		if t.needsNewSystem() && !t.isBusy {
+			starts++
+		}
 		if t.part > 0 {
 			p.Suspects++
 		}
@@ -148,7 +152,8 @@ func (d *Driver) Progress(timing checklist.Timing) Progress {
 		}
 	}
 	const withRepeatsAndCheckpoints = 2
-	p.Rest *= withRepeatsAndCheckpoints
+	const passesOfACopy = 4 // before and after its faults
+	p.Rest = withRepeatsAndCheckpoints*p.Rest + starts*(timing.SlowestStart()+passesOfACopy*timing.Suite)
 	return p
 }
 

@@ -1,6 +1,7 @@
 package listdriver
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"testing"
@@ -337,4 +338,21 @@ func TestDriver_ConfirmsOnlyTheFirstTestThatShowsABug(t *testing.T) {
 	if last != "b" || len(w.runs) != 2 {
 		t.Errorf("the test %q was confirmed, and %d copies were started", last, len(w.runs))
 	}
+}
+
+func TestDriver_KeepsEachCopyToOneTemplate(t *testing.T) {
+	o, items := optionsOf(t), lostReplies(8)
+	o.Drawer.Templates = []string{"first", "second"}
+	checklist.Under("second", items[2:6])
+	w := newWorld(t, o, items, map[string]trait{items[3].Name(): damages})
+	for w.step() {
+		for _, r := range w.running {
+			for _, one := range r.copy.round {
+				if got := r.copy.Plan().Load.Template; got != cmp.Or(one.Template, "first") {
+					t.Fatalf("%s is made under %s", one.Name(), got)
+				}
+			}
+		}
+	}
+	w.finish().want(checklist.Failed, items[3].Name())
 }

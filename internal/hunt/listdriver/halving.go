@@ -95,9 +95,11 @@ func (r *round) halve(s *search) {
 
 // likeliest returns the suspect after which the suite got stuck, whose request a message names, or the last before a crash; or else nil.
 func (r *round) likeliest(s *search) *try {
-	for _, one := range s.suspects {
-		if one.judged != nil && one.judged.IsStuck {
-			return one
+	if at := slices.IndexFunc(r.round, (*try).isStuck); at >= 0 {
+		for _, one := range slices.Backward(r.round[:at+1]) { // the next attempt with that test may be the first to notice
+			if one.Test == r.round[at].Test && slices.Contains(s.suspects, one) {
+				return one
+			}
 		}
 	}
 	faults := r.run.Named(s.text)

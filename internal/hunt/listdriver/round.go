@@ -120,7 +120,7 @@ func (c *Copy) End(run Ended, look Look, timing checklist.Timing) error {
 	r.run = run
 	r.timing = timing
 	err := errors.Join(r.conclude(), d.closeSearches(false))
-	d.Add(checklist.FollowUps(look.Source, d.items(), look.Faults)...)
+	c.addFollowUps(look)
 	return errors.Join(err, d.closeSearches(false)) // a failed item ends its other tasks
 }
 
@@ -131,7 +131,7 @@ func (r *round) conclude() error {
 	switch {
 	case r.isAlone && r.d.hasFailed(r.round[0]):
 		return r.confirm()
-	case r.isAlone && r.checks.Verdict == check.Pass && r.round[0].task.wrong != nil && r.round[0].task.tries == 0: // it may need a race
+	case r.isAlone && (r.checks.Verdict == check.Pass || r.onlyTest != "") && r.round[0].task.wrong != nil && r.round[0].task.tries == 0: // it may need a race
 		r.round[0].task.retry(checklist.Outcome{})
 		return r.run.Discard()
 	case r.checks.Verdict == check.Pass:
@@ -177,6 +177,8 @@ func releaseAll(lists ...[]*try) {
 func (r *round) survive() {
 	for _, one := range slices.Concat(r.acted, r.others) {
 		switch {
+		case r.wasStuckBefore(one):
+			one.task.release()
 		case one.judged != nil && one.judged.Outcome == attempt.Undecided:
 			one.task.retry(checklist.Outcome{Standing: checklist.Unjudged, Text: "the suite did not pass between its runs with this fault: raise `recovery`"})
 		case one.judged != nil && one.judged.Test == "" && one.Test != "" && one.Nth != one.task.pick().InSuite: // it has hit another test
@@ -188,6 +190,15 @@ func (r *round) survive() {
 			one.task.settle(checklist.Outcome{Standing: checklist.Survived})
 		}
 	}
+}
+
+// wasStuckBefore reports whether an earlier fault of the round may have kept the attempt of a try from getting anywhere.
+func (r *round) wasStuckBefore(one *try) bool {
+	if !one.isStuck() || (one.judged.Outcome != attempt.Missed && one.judged.Outcome != attempt.Undecided) {
+		return false
+	}
+	hasHit := slices.ContainsFunc(one.judged.Runs, func(run attempt.Run) bool { return run.Hit && run.AfterPass })
+	return !hasHit && one != r.round[0]
 }
 
 // retryMissed takes a try whose fault has met nothing.

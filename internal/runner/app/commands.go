@@ -27,7 +27,7 @@ type CommandsOptions struct {
 	OnDriven func() // is called for each driver that succeeds, if there are no operations to count
 
 	SuiteWatcher testcmd.SuiteWatcher // may be nil
-	IgnoredTests []string             // see [testcmd.Options]
+	Tests        testcmd.Tests
 	Requests     Requests
 	Steady       *Steady // nil: the nodes are no services
 	Settling     *Settling
@@ -84,7 +84,7 @@ func NewCommands(on Setting, o CommandsOptions) (*Commands, error) {
 		Parallel: parallel, Pause: pause, Paused: on.Plan.Load.Off, Timeout: sys.TestsTimeout(), Recovery: on.recovery(),
 		BeginTry: o.Steady.beginTry, Work: o.Steady.work, WasSettling: c.wasSettling, Timeouts: o.Timeouts,
 		Destructive: sys.Tests.Destructive, Suite: sys.Tests.Suite, SuiteDir: here, SuiteService: service, SuiteWatcher: o.SuiteWatcher,
-		OneTest: sys.Tests.OneTest, Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting, IgnoredTests: o.IgnoredTests,
+		OneTest: sys.Tests.OneTest, Record: c.file, OnDone: c.commandEnded, Doing: on.Doing, IsRestarting: c.isRestarting, Tests: o.Tests,
 	})
 	if err != nil {
 		return nil, errors.Join(err, c.file.Close(), c.host.Close())

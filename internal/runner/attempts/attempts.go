@@ -112,7 +112,8 @@ func (c *course) makeRuns(ctx context.Context) error {
 func (c *course) decide() attempt.Verdict {
 	v := c.record.Decide(c.calm)
 	made := c.calmRuns[c.record.Test] + len(c.record.CalmTries())
-	mayBeFlake := v.Needs == "" && (v.Outcome == attempt.Wrong || v.Outcome == attempt.Odd)
+	isOnTheWire := v.Run.Rejection != "" && v.Run.Evidence.Call != "" // the very call that was hit has got another answer
+	mayBeFlake := v.Needs == "" && (v.Outcome == attempt.Wrong || (v.Outcome == attempt.Odd && !isOnTheWire))
 	if c.SeeksFlakes && mayBeFlake && made < attempt.CalmRuns {
 		v.Needs = attempt.Calm
 	}

@@ -22,7 +22,6 @@ const addCommand = "give --one-test a command that runs only the test $WHITEWATE
 func (a *Attempts) RunEachTest(ctx context.Context) error {
 	c := &course{Attempts: a, baseline: a.whole}
 	s := c.runEach(ctx)
-	c.record.Test = ""
 	if c.hasLeftovers {
 		c.runCalmly(ctx, attempt.Recovery)
 	}
@@ -112,10 +111,9 @@ func (c *course) recoverWithSuite(ctx context.Context) {
 	test := c.record.Test
 	c.record.Test = ""
 	c.baseline = c.whole
-	if c.awaitPass(ctx, 0) {
-		c.needsSuite[test] = true
-		c.isStuck = false
-		c.record.IsStuck = false
-	}
+	c.runCalmly(ctx, attempt.Recovery)
 	c.record.Test = test
+	c.isStuck = !c.awaitPass(ctx, 0)
+	c.record.IsStuck = c.isStuck
+	c.needsSuite[test] = !c.isStuck
 }

@@ -48,7 +48,7 @@ type Options struct {
 	// SuiteService runs in place of that line, unless it is nil. It sees Dir.
 	SuiteService *host.Job
 	SuiteWatcher SuiteWatcher // may be nil
-	IgnoredTests []string     // see [suite.Reader.Ignore]
+	Tests        Tests
 	// IsRestarting makes the suite, as load, pause after a failure. It would take the processors from a node that starts. It may be nil.
 	IsRestarting func() bool
 	// Open returns the requests of the suite's machine that were sent since a moment, and have no reply yet. It may be nil.
@@ -115,7 +115,7 @@ func New(o Options) (*Composer, error) {
 		c.o.Open = func(int64) []request.Record { return nil }
 	}
 	c.gate.paused = o.Paused
-	c.results.Ignore(o.IgnoredTests...)
+	c.results.Ignore(o.Tests.Ignored...)
 	var chosen []runfolder.Command
 	for _, command := range o.Commands {
 		chosen = append(chosen, command.Command)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/sleep"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/onetest"
@@ -12,6 +13,13 @@ import (
 
 // allByName stands for the whole suite, in a run that makes "go test" name its tests.
 const allByName = "*"
+
+// Tests is what other runs have shown about those of the suite. Its zero value means nothing.
+type Tests struct {
+	Passing []string
+	Ignored []string // see [suite.Reader.Ignore]
+	Only    string   // one of Passing, which takes the place of the suite
+}
 
 // singles is what the composer knows about single tests.
 type singles struct {
@@ -30,11 +38,20 @@ func (c *Composer) Selector(ctx context.Context) onetest.Selector {
 	c.singles.times = map[string]time.Duration{}
 	c.singles.results.Ignore(last.Ignored...)
 	c.singles.isQuiet = len(last.Passed) == 0 && c.results.IsOfGoTest()
-	if c.singles.isQuiet {
-		last = c.RunTest(ctx, allByName).Seen
+	names := last.Passed
+	switch {
+	case c.o.Tests.Only != "", c.singles.isQuiet && len(c.o.Tests.Passing) > 0:
+		names = c.o.Tests.Passing
+	case c.singles.isQuiet:
+		command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: allByName}
+		names = c.runAsSuite(ctx, command, 2*c.suiteLimit(), context.Canceled).Seen.Passed
 	}
-	c.singles.selector = &onetest.Selector{Tests: last.Passed, HasCommand: c.o.OneTest != ""}
+	c.singles.selector = new(c.selectorOf(names))
 	return *c.singles.selector
+}
+
+func (c *Composer) selectorOf(tests []string) onetest.Selector {
+	return onetest.Selector{Tests: tests, HasCommand: c.o.OneTest != ""}
 }
 
 // CanSelect reports whether RunTest can be tried with a name.
@@ -52,7 +69,7 @@ func (c *Composer) RunTest(ctx context.Context, test string) runfolder.Execution
 	}
 	command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: test}
 	x := c.runAsSuite(ctx, command, 2*limit, context.Canceled) // all its tests may wait in vain
-	isFirstPass := test != "" && test != allByName && !isKnown && x.Outcome == runfolder.Succeeded
+	isFirstPass := test != "" && !isKnown && x.Outcome == runfolder.Succeeded
 	if isFirstPass && c.singles.selector.IsSelection(test, x.Seen.Passed) {
 		c.singles.times[test] = time.Duration(x.To - x.From)
 	}
@@ -61,6 +78,24 @@ func (c *Composer) RunTest(ctx context.Context, test string) runfolder.Execution
 
 // HasPassedAlone reports whether RunTest has run just a test, with success.
 func (c *Composer) HasPassedAlone(test string) bool { return c.singles.times[test] > 0 }
+
+// keepsFailingAlone takes a try of the suite in which one test has failed. It repeats only that test, and reports whether it still fails
+// so after a deadline. That says nothing unless the test has passed alone before.
+func (c *Composer) keepsFailingAlone(ctx context.Context, whole runfolder.Execution, deadline time.Time) bool {
+	failed := whole.Seen.Failures
+	if len(failed) != 1 || whole.Early || c.canWaitLonger() || !c.HasPassedAlone(failed[0].Test) {
+		return false
+	}
+	for late := 0; late < suite.DecidingFailures; {
+		if time.Now().After(deadline) && !c.o.WasSettling(time.Now()) {
+			late++
+		}
+		if sleep.For(ctx, suitePause) != nil || !c.RunTest(ctx, failed[0].Test).Seen.Has(failed[0]) {
+			return false
+		}
+	}
+	return true
+}
 
 // needsNames reports whether a run needs more output than the user's. Once the suite's own line has selected a test, it does not:
 // a failure must then read as known findings quote it.

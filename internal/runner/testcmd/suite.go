@@ -247,6 +247,8 @@ func (c *Composer) finishSuite(ctx context.Context) {
 		case isOver:
 			c.makeFinal(x)
 			return
+		case failures < suite.DecidingFailures-1 && row.relapses == 0 && c.keepsFailingAlone(ctx, x, deadline):
+			failures = suite.DecidingFailures - 1 // another test may still mend it, so the whole suite decides
 		case !isLate:
 			_ = sleep.For(ctx, suitePause)
 		}

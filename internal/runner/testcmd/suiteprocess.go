@@ -38,7 +38,12 @@ func (c *Composer) suiteProcess(work, test string) host.Command {
 		inherited = nil
 		p = host.Command{Program: s.Words[0], Args: s.Words[1:], Env: slices.Clone(s.Env), Main: true}
 	}
-	if test != "" && test != allByName && c.o.OneTest != "" {
+	chosen, selector := test, c.singles.selector
+	if test == "" || test == allByName {
+		chosen = c.o.Tests.Only
+		selector = new(c.selectorOf(c.o.Tests.Passing))
+	}
+	if chosen != "" && c.o.OneTest != "" {
 		line = c.o.OneTest
 		p.Program = "/bin/sh"
 		p.Args = []string{"-c", line}
@@ -48,8 +53,8 @@ func (c *Composer) suiteProcess(work, test string) host.Command {
 	if c.needsNames(test) {
 		p.Env = append(p.Env, onetest.NamingEnv(usual)...)
 	}
-	if test != "" && test != allByName {
-		p.Env = append(p.Env, c.singles.selector.Env(test, usual)...)
+	if chosen != "" {
+		p.Env = append(p.Env, selector.Env(chosen, usual)...)
 	}
 	return p
 }

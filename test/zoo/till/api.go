@@ -23,6 +23,7 @@ type api struct {
 	pay      peer
 	folder   string
 	finished sync.Map // has the identifiers of jobs
+	seats    sync.Map // has the names of those that are taken
 }
 
 func newAPI(folder string) http.Handler {
@@ -42,6 +43,8 @@ func newAPI(folder string) http.Handler {
 	mux.Handle("GET /jobs/{id}", query(a.stateOfJob))
 	mux.HandleFunc("PUT /uploads/{id}", a.saveWithoutSync)
 	mux.Handle("GET /uploads/", http.StripPrefix("/uploads", http.FileServer(http.Dir(folder))))
+	mux.HandleFunc("POST /seats/{id}", a.takeSeat)
+	mux.HandleFunc("DELETE /seats/{id}", a.freeSeat)
 	mux.Handle("POST /live/graphql", a.priceOr(`{"data": null, "errors": [{"message": "the provider is down"}]}`))
 	mux.Handle("POST /cached/graphql", a.priceOr(`{"data": {"price": 1100}}`))
 	return mux
@@ -138,3 +141,11 @@ func (a *api) saveWithoutSync(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 	}
 }
+
+func (a *api) takeSeat(w http.ResponseWriter, r *http.Request) {
+	if _, isTaken := a.seats.LoadOrStore(r.PathValue("id"), true); isTaken {
+		http.Error(w, "taken", http.StatusConflict)
+	}
+}
+
+func (a *api) freeSeat(_ http.ResponseWriter, r *http.Request) { a.seats.Delete(r.PathValue("id")) }

@@ -27,27 +27,33 @@ func suites() map[string][]test {
 	shared := newID()
 	withSharedID := func(run test) test { return func(string) error { return run(shared) } }
 	return map[string][]test{
-		"long":                  {shop.post("/renewals"), buy("/orders"), buy("/renewals"), dawdle},
-		"long-and-sound":        {buy("/orders"), withSharedID(shop.post("/gifts")), withSharedID(chargedOnce), dawdle},
-		"long-with-a-pair":      {withSharedID(shop.post("/renewals")), withSharedID(chargedOnce), dawdle},
-		"one-route-retries":     {buy("/orders"), buy("/gifts"), buy("/renewals"), buy("/fees")},
-		"one-test-counts":       {unchecked, unchecked, buy("/tickets"), unchecked},
-		"count-through-service": {steps(shop.post("/tickets"), shop.hasOneCharge("/statements/"))},
-		"read-behind-login":     {steps(shop.logIn, shop.post("/orders"), shop.logIn, shop.hasOneCharge("/invoices/"))},
-		"lost-upload":           {shop.upload},
-		"two-seconds":           {buy("/tickets")},
-		"late-job":              {job("/patient-jobs")},
-		"dropped-job":           {job("/careless-jobs")},
-		"doubled-job":           {job("/eager-jobs")},
-		"time-limit":            {withTimeLimit(buy("/orders"))},
-		"retried-renewal":       {withRetry(buy("/renewals")), alwaysFails},
-		"retried-order":         {withRetry(buy("/orders")), alwaysFails},
-		"live-price":            {shop.askPrice("/live/graphql")},
-		"cached-price":          {shop.askPrice("/cached/graphql")},
-		"skipped":               {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
-		"flaky":                 {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
+		"long":                   {shop.post("/renewals"), buy("/orders"), buy("/renewals"), dawdle},
+		"long-and-sound":         {buy("/orders"), withSharedID(shop.post("/gifts")), withSharedID(chargedOnce), dawdle},
+		"long-with-a-pair":       {withSharedID(shop.post("/renewals")), withSharedID(chargedOnce), dawdle},
+		"long-with-a-fixed-name": append(slices.Repeat([]test{buy("/orders")}, 9), shop.borrowSeat, dawdle),
+		"one-route-retries":      {buy("/orders"), buy("/gifts"), buy("/renewals"), buy("/fees")},
+		"renewal":                {steps(byName("api:8080").post("/renewals"), byName("pay:5000").hasOneCharge("/charges/"))},
+		"upload":                 {byName("api:8080").upload},
+		"one-test-counts":        {unchecked, unchecked, buy("/tickets"), unchecked},
+		"count-through-service":  {steps(shop.post("/tickets"), shop.hasOneCharge("/statements/"))},
+		"read-behind-login":      {steps(shop.logIn, shop.post("/orders"), shop.logIn, shop.hasOneCharge("/invoices/"))},
+		"lost-upload":            {shop.upload},
+		"two-seconds":            {buy("/tickets")},
+		"late-job":               {job("/patient-jobs")},
+		"dropped-job":            {job("/careless-jobs")},
+		"doubled-job":            {job("/eager-jobs")},
+		"time-limit":             {withTimeLimit(buy("/orders"))},
+		"retried-renewal":        {withRetry(buy("/renewals")), alwaysFails},
+		"retried-order":          {withRetry(buy("/orders")), alwaysFails},
+		"live-price":             {shop.askPrice("/live/graphql")},
+		"cached-price":           {shop.askPrice("/cached/graphql")},
+		"skipped":                {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
+		"flaky":                  {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
 	}
 }
+
+// byName returns a peer for load scripts, which get no published ports.
+func byName(address string) peer { return peer{"http://" + address, clientTimeout} }
 
 // dawdle makes a suite so long that a checklist runs single tests.
 func dawdle(string) error {
@@ -67,6 +73,15 @@ func (p peer) askPrice(route string) test {
 	const requests = 20 // one run is enough to judge availability
 	ask := func(string) error { return p.post(route)(`{"query": "query Price { price }"}`) }
 	return steps(slices.Repeat([]test{ask}, requests)...)
+}
+
+// borrowSeat fails for good once it has not got to its end.
+func (p peer) borrowSeat(string) error {
+	_, err := p.call("POST", "/seats/1", "")
+	if err == nil {
+		_, err = p.call("DELETE", "/seats/1", "")
+	}
+	return err
 }
 
 func (p peer) logIn(id string) error {

@@ -1,0 +1,57 @@
+package hunt
+
+import (
+	"slices"
+
+	"whitewater/internal/hunt/blindspot"
+	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/runfolder"
+)
+
+// draft is a list while its surveys are made. Each template of the test commands needs its own. The first template comes last, and its
+// run goes on with the faults.
+type draft struct {
+	templates []string // that still need theirs, without the first
+	traffic   *blindspot.Traffic
+
+	items  []checklist.Item
+	rare   []string
+	unseen blindspot.Set
+}
+
+// newDraft leaves the further templates of a hunt to its random scenarios.
+func (h *Hunt) newDraft() draft {
+	d := draft{traffic: blindspot.NewTraffic(servicesOf(h.system)), unseen: blindspot.Set{}}
+	if all := h.o.Drawer.Templates; h.o.OnlyList && len(all) > 1 {
+		d.templates = all[1:]
+		d.unseen.Add(blindspot.SharedFaults, d.templates...)
+	}
+	return d
+}
+
+// template returns that of the next survey: see [checklist.Item].
+func (d *draft) template() string {
+	if len(d.templates) == 0 {
+		return ""
+	}
+	return d.templates[len(d.templates)-1]
+}
+
+// add takes that survey, and reports whether it was the last. A fault of several templates belongs to the first of them.
+func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, source checklist.Source) (isWhole bool, err error) {
+	items, rare := checklist.List(source)
+	isListed := func(later checklist.Item) bool {
+		return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Name() == later.Name() })
+	}
+	d.items = append(checklist.Under(d.template(), items), slices.DeleteFunc(d.items, isListed)...)
+	d.rare = slices.Compact(slices.Sorted(slices.Values(append(d.rare, rare...))))
+	d.unseen = blindspot.Union(d.unseen, blindspot.OfTests(commands))
+	d.unseen.Add(blindspot.ChangingCall, source.Survey.ChangingCalls()...)
+	err = folder.EachRequest(d.traffic.Add)
+	if len(d.templates) > 0 {
+		d.templates = d.templates[:len(d.templates)-1]
+		return false, err
+	}
+	d.unseen = blindspot.Union(d.unseen, d.traffic.Set(source.Drawer.System.Roles, source.Completed))
+	return true, err
+}

@@ -16,7 +16,8 @@ const shortSuite = 3 * time.Second
 // The caller holds mu.
 func (r *listRun) withEachTest(source checklist.Source) (*plan.Plan, error) {
 	h := r.hunt
-	if r.surveyed != nil || !h.o.OnlyList || h.list.draft.template() != "" || !source.Survey.HasSites() || h.knowledge.suiteTime < shortSuite {
+	isWorthIt := h.knowledge.suiteTime >= shortSuite || source.Survey.IsTangled()
+	if r.surveyed != nil || !h.o.OnlyList || h.list.draft.template() != "" || !source.Survey.HasSites() || !isWorthIt {
 		return nil, nil
 	}
 	r.surveyed = &source

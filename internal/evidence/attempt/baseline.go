@@ -90,6 +90,11 @@ func (b *Baseline) HasBackground() bool {
 	return b.HasJobs() || slices.ContainsFunc(b.last.work, func(w Work) bool { return w.Call == request.NoCall })
 }
 
+// IsTangled reports whether some request cannot be put down to one of the calls that were open.
+func (b *Baseline) IsTangled() bool {
+	return slices.ContainsFunc(b.last.work, func(w Work) bool { return w.Call == request.SeveralCalls })
+}
+
 // Missing names the background effects that the accepted writes of a run should have caused, and have not so far.
 func (b *Baseline) Missing(t *Traffic) (names []string) {
 	const rounding = 0.01

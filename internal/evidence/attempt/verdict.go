@@ -169,6 +169,9 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 		return v.is(Odd, noControl)
 	}
 	control := controls[0]
+	if others := calm.Unusual(control.Try); len(others) > 0 && !slices.ContainsFunc(others, run.Try.HasTestOf) {
+		return byOtherTest(v.is(Odd, noControl), reported, control)
+	}
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
 	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
 		v = v.without(control.Try.Explains)
@@ -185,6 +188,15 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 		return v.is(Odd, "that may be only its error, but it fails elsewhere if no work is done: let it check the status first")
 	}
 	return v.is(Wrong, "but not if the request is lost before any work is done")
+}
+
+// byOtherTest takes a control whose error has gone to another test, as happens among parallel ones. It can accuse nobody.
+func byOtherTest(v, reported Verdict, control Run) Verdict {
+	v = v.without(func(f suite.Failure) bool { return suite.IsInAnyTest(f, []suite.Try{control.Try}) })
+	if len(v.Failures) == 0 || (!slices.Equal(v.Run.Refusals, control.Refusals) && !v.Run.IsOvercome) {
+		return reported
+	}
+	return v
 }
 
 // byRefusal tells a test that only depends on the one with the error from a test that has met what the failed call left behind.

@@ -92,6 +92,8 @@ func TestDecide_AfterAnError(t *testing.T) {
 		"the work was done":         {of(loseReply, wentOn), Odd, Clean},
 		"the control fails too":     {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
 		"the control passes":        {of(loseReply, wentOn, clean, wentOn), Wrong, ""},
+		"it hits a parallel test":   {of(loseReply, wentOn, ran(Clean, suite.Failure{Test: "sum"}).with(refused), wentOn), Odd, ""},
+		"which says the same":       {of(loseReply, wentOn, ran(Clean, suite.Failure{Test: "sum", Assertion: twice.Assertion}).with(refused)), Reported, ""},
 		"the control misses":        {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false }), wentOn), Odd, ""},
 		"the control has no error":  {of(loseReply, wentOn, ran(Clean)), Reported, ""},
 		"the data of another test":  {of(loseReply, both, ran(Clean, quotes).with(refused), both), Odd, ""},

@@ -64,10 +64,16 @@ func (r *Reach) TestTime() time.Duration {
 	return time.Duration(r.tests[len(r.tests)-1].To-r.tests[0].From) / time.Duration(len(r.tests))
 }
 
+func isTangled(o occurrence) bool { return o.call == request.SeveralCalls }
+
+// IsTangled reports whether parallel tests have hidden the call of some request.
+func (s *Survey) IsTangled() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(s.routes)), func(u *usage) bool { return slices.ContainsFunc(u.occurrences, isTangled) })
+}
+
 // Untangle gives a survey of parallel tests the calls of the single ones, which can be told apart. If some test cannot run alone,
 // the sites of the samples stay.
 func (r *Reach) Untangle(s *Survey) {
-	isTangled := func(o occurrence) bool { return o.call == request.SeveralCalls }
 	hasAll := !slices.ContainsFunc(r.tests, func(t runfolder.SingleTest) bool { return !t.RunsAlone })
 	isUsual := map[string]bool{"": true}
 	for _, name := range s.calls {

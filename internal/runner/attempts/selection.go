@@ -47,13 +47,14 @@ func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
 		return runfolder.Selection{WhyNot: "only pytest and `go test` are known to the harness: " + addCommand}
 	}
 	pays := false
+	isTangled := c.Recorder.holds(func(*attempt.Traffic) bool { return c.whole.IsTangled() })
 	for n, name := range selector.Tests {
 		x := c.Commands.RunTest(ctx, name)
 		c.awaitJobs(ctx, usualTail)
 		isAlone := c.Commands.HasPassedAlone(name)
 		isIgnored := len(x.Seen.Passed) >= len(selector.Tests)
 		s.Tests = append(s.Tests, runfolder.SingleTest{Name: name, From: x.From, To: record.Monotonic(), RunsAlone: isAlone})
-		pays = pays || (isAlone && 2*time.Duration(x.To-x.From) < c.Commands.SuiteTime())
+		pays = pays || (isAlone && (isTangled || 2*time.Duration(x.To-x.From) < c.Commands.SuiteTime()))
 		isHopeless := !pays && (isIgnored || n+1 == min(firstTests, len(selector.Tests)))
 		c.hasLeftovers = c.hasLeftovers || (!isIgnored && (!isAlone || isHopeless))
 		if isHopeless || ctx.Err() != nil {

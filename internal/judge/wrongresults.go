@@ -183,9 +183,10 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 
 // StudyNeed says what a run asks of experiments with the suite.
 type StudyNeed struct {
-	Slowest time.Duration // the longest time of a request in the tries that are in question
-	NoKills bool          // none of them can have found the leftovers of another
-	Stuck   suite.Failure // the only one of a suite that has not passed again; empty if there are others
+	Slowest   time.Duration // the longest time of a request in the tries that are in question
+	NoKills   bool          // none of them can have found the leftovers of another
+	OnlyKills bool          // attempts have judged all failures under faults, so it does not matter how tests fail in an outage
+	Stuck     suite.Failure // the only one of a suite that has not passed again; empty if there are others
 }
 
 // NeedsStudy reports whether experiments with the suite could change the verdict or the warnings of a run.
@@ -222,6 +223,7 @@ func NeedsStudy(result runfolder.Result) (need StudyNeed, needs bool) {
 		need.Stuck = tries[last].Seen.Failures[0]
 	}
 	need.NoKills = !lasts
+	need.OnlyKills = len(j.suite.attempts) > 0 && len(j.suite.seen) == 0
 	for _, s := range j.suite.seen {
 		need.Slowest = max(need.Slowest, s.try.Slowest)
 		need.NoKills = need.NoKills && s.afterPass

@@ -32,7 +32,8 @@ type studied struct {
 	controls  map[string]suite.Control // by the key of a sighting
 	repeating map[string]*sync.Mutex   // by form; only one run repeats each wrong result at a time
 
-	aimedAlone []string // the tests that were interrupted without the others
+	hasOnlyKills bool     // the study lacks nothing but its outages
+	aimedAlone   []string // the tests that were interrupted without the others
 }
 
 // lockStudied waits until no other run makes experiments with the suite. The caller must unlock the result.
@@ -85,7 +86,8 @@ func (k *studied) record() suite.Record {
 // lacks reports whether another study is possible, and none so far is whole and meets a need.
 func (k *studied) lacks(need judge.StudyNeed) bool {
 	isEnough := k.study.Complete && need.Slowest < k.study.Patience && (need.NoKills || !k.study.NoKills)
-	return !isEnough && !k.study.Stuck && k.attempts < mostStudies
+	hasKills := k.hasOnlyKills && need.OnlyKills
+	return !isEnough && !hasKills && !k.study.Stuck && k.attempts < mostStudies
 }
 
 func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
@@ -99,7 +101,7 @@ func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {
 	return nil
 }
 
-// learn makes a study. One that is cancelled does not count as an attempt.
+// learn makes a study. One that is cancelled, or that leaves all outages to a later one, does not count as an attempt.
 func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	need := q.outcome.Need
 	if q.Spec.IsOneOfMany {
@@ -112,9 +114,12 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 	s := q.Spec.beside(p, ".study").withPurpose("a fault may make tests fail without a bug, so calibration on a fresh copy of the system shows how", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: k.attempts + 1, Patience: patience}
 	s.Experiment.NoKills = need.NoKills && k.attempts+1 < mostStudies // the last study must serve all later runs
-	s.Experiment.OnlyKills = k.study.Complete && need.Slowest < k.study.Patience
+	s.Experiment.OnlyKills = need.OnlyKills || (k.study.Complete && need.Slowest < k.study.Patience)
 	outcome, err := q.trials.runner.Run(ctx, s)
-	if ctx.Err() == nil {
+	hasOnlyKills := outcome.Study.Complete && s.Experiment.OnlyKills && !k.study.Complete
+	if hasOnlyKills {
+		outcome.Study.Complete = false
+	} else if ctx.Err() == nil {
 		k.attempts++
 	}
 	switch study := outcome.Study; {
@@ -125,6 +130,7 @@ func (q *inquiry) learn(ctx context.Context, k *studied) error {
 		study.Leftovers = k.study.Leftovers
 		study.Missed = k.study.Missed
 		k.study = study
+		k.hasOnlyKills = hasOnlyKills
 	}
 	if ctx.Err() != nil || (testcmd.IsUnfitSuite(err) && q.Spec.Plan.BestEffort) { // a flaky test must not end a hunt
 		err = nil

@@ -2,6 +2,7 @@ package trial_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
 
@@ -196,5 +197,31 @@ func TestRun_SeeksTheLeftoversOfATestOnce(t *testing.T) {
 		if err != nil || got.Result.Verdict != want || aims != 1 {
 			t.Errorf("%s after %d searches (%v), want %s", got.Result.Verdict, aims, err, want)
 		}
+	}
+}
+
+func TestRun_PutsOutagesOffUntilARunNeedsThem(t *testing.T) {
+	var need judge.StudyNeed
+	var hadOnlyKills []bool
+	script := &trialtest.Script{OnRejudge: func(record suite.Record) trial.Outcome {
+		if len(record.Study.Calm) == 0 || (!record.Study.Complete && !need.OnlyKills) {
+			t.Errorf("a run with the need %+v is judged with %+v", need, record.Study)
+		}
+		return letters()['f']
+	}}
+	script.OnRun = func(_ context.Context, s trial.Spec) (trial.Outcome, error) {
+		if s.Experiment != nil {
+			hadOnlyKills = append(hadOnlyKills, s.Experiment.OnlyKills)
+		}
+		return trial.Outcome{NeedsStudy: true, Need: need, Study: suite.Study{Calm: make([]suite.Try, 5), Complete: true, Patience: time.Second}}, nil
+	}
+	trials := trial.New(script, nil)
+	for _, need.OnlyKills = range []bool{true, true, false, true} {
+		if _, err := trials.Run(t.Context(), specOf(t, "kill: n1")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if !slices.Equal(hadOnlyKills, []bool{true, false}) {
+		t.Errorf("whether each study had only kills: %v", hadOnlyKills)
 	}
 }

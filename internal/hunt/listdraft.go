@@ -43,8 +43,9 @@ func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, sourc
 	isListed := func(later checklist.Item) bool {
 		return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Name() == later.Name() })
 	}
+	rare = append(withoutRowsOf(d.items, rare), withoutRowsOf(items, d.rare)...)
 	d.items = append(checklist.Under(d.template(), items), slices.DeleteFunc(d.items, isListed)...)
-	d.rare = slices.Compact(slices.Sorted(slices.Values(append(d.rare, rare...))))
+	d.rare = slices.Compact(slices.Sorted(slices.Values(rare)))
 	d.unseen = blindspot.Union(d.unseen, blindspot.OfTests(commands))
 	d.unseen.Add(blindspot.ChangingCall, source.Survey.ChangingCalls()...)
 	err = folder.EachRequest(d.traffic.Add)
@@ -54,4 +55,11 @@ func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, sourc
 	}
 	d.unseen = blindspot.Union(d.unseen, d.traffic.Set(source.Drawer.System.Roles, source.Completed))
 	return true, err
+}
+
+// withoutRowsOf drops the rare effects of one template that another has faults for.
+func withoutRowsOf(items []checklist.Item, rare []string) []string {
+	return slices.DeleteFunc(rare, func(name string) bool {
+		return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Kind == checklist.LostReply && i.Place+": "+i.Subject == name })
+	})
 }

@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
@@ -99,4 +100,13 @@ func (u *userSuite) undecidedAttempts() (all []check.Finding) {
 		}
 	}
 	return all
+}
+
+// waitedForService reports whether a try after some attempts has had a call go unanswered for longer than the system promises to need.
+// No other load runs then, so a test with a time limit would have failed.
+func (u *userSuite) waitedForService(x runfolder.Execution) bool {
+	if len(u.attempts) == 0 || !x.Suite || !x.Kind.IsLast() || x.Early || !u.system.PromisesTime() {
+		return false
+	}
+	return u.study().LongestUnanswered(x.Seen) > max(u.system.Patience(), time.Duration(u.system.LongestTimeout))
 }

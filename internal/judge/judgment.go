@@ -105,9 +105,9 @@ func newJudgment(folder *runfolder.Folder, known *facts, more records) *judgment
 	j.rules = &metricRules{facts: known, folder: folder, coverage: j.coverage, cpu: j.cpu}
 
 	j.commands = &commandLog{Commands: more.commands}
-	j.tries = &commandTries{course: course, commands: j.commands, steady: j.steady}
 	j.suite = &userSuite{system: j.system, course: course, commands: j.commands, record: more.suite}
 	j.suite.review()
+	j.tries = &commandTries{course: course, commands: j.commands, steady: j.steady, suite: j.suite}
 	j.tests = &testCommands{facts: known, commands: j.commands, coverage: j.coverage, steady: j.steady, suite: j.suite, tries: j.tries}
 	j.writes = &writtenData{facts: known, folder: folder, commands: j.commands}
 	j.limits = &availability{facts: known, cpu: j.cpu, requests: &testRequests{facts: known, folder: folder, commands: j.commands}}

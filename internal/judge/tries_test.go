@@ -8,10 +8,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
+	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -208,4 +212,28 @@ func foreignVerdictsSetBy(function *ast.FuncDecl) (foreign []string) {
 		}
 	}
 	return foreign
+}
+
+func TestTries_ASuiteThatHangsInACallBreaksAPromise(t *testing.T) {
+	const open = "`POST /feeds` to api got no reply"
+	waiting := suite.Try{Errors: []string{open}, Stops: []suite.Stop{{Error: open, Refused: true, Ended: int64(time.Minute)}}}
+	waiting.ErrorCounts = map[string]int{open: 1}
+	for name, c := range map[string]struct {
+		recovery   time.Duration
+		calm, last suite.Try
+		fails      bool
+	}{
+		"a call without a reply": {recovery: time.Second, last: waiting, fails: true},
+		"no promise":             {last: waiting},
+		"within the promise":     {recovery: time.Hour, last: waiting},
+		"the test itself hangs":  {recovery: time.Second},
+		"a usual stream":         {recovery: time.Second, calm: waiting, last: waiting},
+	} {
+		u := &userSuite{system: &system.System{}, course: &runfolder.Course{}, commands: &commandLog{}, attempts: make([]attempt.Judged, 1)}
+		u.system.Recovery = yamlfile.Duration(c.recovery)
+		u.record = &suite.Record{Study: suite.Study{Calm: []suite.Try{c.calm}}}
+		if got := u.waitedForService(try{Command: runfolder.SuiteCommand(runfolder.Eventually), Seen: c.last}); got != c.fails {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
 }

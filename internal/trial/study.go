@@ -87,7 +87,7 @@ func (k *studied) record() suite.Record {
 func (k *studied) lacks(need judge.StudyNeed) bool {
 	isEnough := k.study.Complete && need.Slowest < k.study.Patience && (need.NoKills || !k.study.NoKills)
 	hasKills := k.hasOnlyKills && need.OnlyKills
-	return !isEnough && !hasKills && !k.study.Stuck && k.attempts < mostStudies
+	return !isEnough && !hasKills && (!k.study.Stuck || k.hasOnlyKills) && k.attempts < mostStudies
 }
 
 func (q *inquiry) rejudge(ctx context.Context, record suite.Record) error {

@@ -17,7 +17,7 @@ const mostRefusals = 20
 
 // Compare returns the facts of a run whose fault began at a moment. The hit is empty if that was at no request.
 func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
-	f := Facts{Missing: b.Missing(t), Slowed: b.slowed(t, began), IsOvercome: true}
+	f := Facts{Missing: b.Missing(t), Slowed: b.slowed(t, began), IsOvercome: true, IsTangled: hit.Call == request.SeveralCalls}
 	var struck *Call
 	for i, c := range t.calls {
 		isStruck := c.Sent == hit.Call

@@ -169,7 +169,9 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 		return v.is(Odd, noControl)
 	}
 	control := controls[0]
-	if others := calm.Unusual(control.Try); len(others) > 0 && !slices.ContainsFunc(others, run.Try.HasTestOf) {
+	others := calm.Unusual(control.Try)
+	mayHitAnyTest := run.IsTangled && r.Test == ""
+	if (len(others) > 0 || mayHitAnyTest) && !slices.ContainsFunc(others, run.Try.HasTestOf) {
 		return byOtherTest(v.is(Odd, noControl), reported, control)
 	}
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
@@ -190,7 +192,7 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 	return v.is(Wrong, "but not if the request is lost before any work is done")
 }
 
-// byOtherTest takes a control whose error has gone to another test, as happens among parallel ones. It can accuse nobody.
+// byOtherTest takes a control whose error may have gone to another test, as happens among parallel ones. It can accuse nobody.
 func byOtherTest(v, reported Verdict, control Run) Verdict {
 	v = v.without(func(f suite.Failure) bool { return suite.IsInAnyTest(f, []suite.Try{control.Try}) })
 	if len(v.Failures) == 0 || (!slices.Equal(v.Run.Refusals, control.Refusals) && !v.Run.IsOvercome) {

@@ -93,6 +93,7 @@ func TestDecide_AfterAnError(t *testing.T) {
 		"the control fails too":     {of(loseReply, wentOn, ran(Clean, twice).with(refused)), Reported, ""},
 		"the control passes":        {of(loseReply, wentOn, clean, wentOn), Wrong, ""},
 		"it hits a parallel test":   {of(loseReply, wentOn, ran(Clean, suite.Failure{Test: "sum"}).with(refused), wentOn), Odd, ""},
+		"which may not mind":        {of(loseReply, wentOn.but(func(r *Run) { r.IsTangled = true }), clean, wentOn), Odd, ""},
 		"which says the same":       {of(loseReply, wentOn, ran(Clean, suite.Failure{Test: "sum", Assertion: twice.Assertion}).with(refused)), Reported, ""},
 		"the control misses":        {of(loseReply, wentOn, clean.but(func(r *Run) { r.Hit = false }), wentOn), Odd, ""},
 		"the control has no error":  {of(loseReply, wentOn, ran(Clean)), Reported, ""},

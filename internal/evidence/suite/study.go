@@ -84,6 +84,16 @@ func (s Study) stops(t Try) []Stop {
 	})
 }
 
+// LongestUnanswered returns how long a request of a try has waited in vain. A stream that calm tries also leave open does not count.
+func (s Study) LongestUnanswered(t Try) (longest time.Duration) {
+	for _, stop := range s.stops(t) {
+		if noAnswer.MatchString(stop.Error) {
+			longest = max(longest, time.Duration(stop.Ended-stop.Sent))
+		}
+	}
+	return longest
+}
+
 // MayBeStopped reports whether an error may have ended a test of a try. What looks like the repetition of a failed request may be the
 // first request of the next test.
 func (s Study) MayBeStopped(t Try) bool { return !s.isAnswered(t) }

@@ -9,7 +9,7 @@ import (
 // describeSelection says which tests meet a fault; "" for a short suite.
 func describeSelection(s runfolder.Selection) string {
 	if s.WhyNot != "" {
-		return "the list would be faster with one test for each fault. It runs the whole suite, because " + headline(s.WhyNot)
+		return "the list would be faster and more exact with one test for each fault. It runs the whole suite, because " + headline(s.WhyNot)
 	}
 	if len(s.Tests) == 0 {
 		return ""

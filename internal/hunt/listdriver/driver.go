@@ -170,7 +170,7 @@ func (d *Driver) Close() error {
 	for _, e := range d.entries {
 		e.wasTried = false
 		o := e.outcomeSoFar()
-		isWorthKeeping := o.IsPartial || (o.Standing != checklist.Untried && !d.o.OnlyList) // a hunt passes without the other sites
+		isWorthKeeping := o.IsPartial || o.InDoubt || (o.Standing != checklist.Untried && !d.o.OnlyList) // a hunt passes without the other sites
 		if e.isOpen() && isWorthKeeping {
 			e.Outcome = o
 			e.IsPartial = true

@@ -118,11 +118,12 @@ func (r *round) likeliest(s *search) *try {
 	return nil
 }
 
-// explain ends the searches for a task that have had one of some symptoms. What is known or in doubt must not hide a new failure.
+// explain ends the searches for a task that has had some symptoms. A new failure ends all, because it may show in another check each time,
+// and the other suspects are tried again anyway. What is known or in doubt must not hide a new failure.
 func (d *Driver) explain(s *search, symptoms []trial.Symptom, isNewFailure bool) {
 	for ; s != nil; s = s.whole {
-		isCovered := isNewFailure || !d.hasNewFailure(s)
-		s.isExplained = s.isExplained || s.isOfWarning() || (isCovered && showsAgain(symptoms, s.symptoms))
+		isCovered := !d.hasNewFailure(s) && showsAgain(symptoms, s.symptoms)
+		s.isExplained = s.isExplained || s.isOfWarning() || isNewFailure || isCovered
 	}
 }
 

@@ -109,6 +109,10 @@ func (c *course) learnTest(ctx context.Context) {
 
 // recoverWithSuite takes an attempt whose test has not passed again. It may only need another test to tidy up after it.
 func (c *course) recoverWithSuite(ctx context.Context) {
+	if last := c.record.Runs[len(c.record.Runs)-1]; !last.Try.HasFailed() { // it hangs, and so would the suite
+		c.isStuck = true
+		return
+	}
 	test := c.record.Test
 	c.record.Test = ""
 	c.baseline = c.whole

@@ -23,6 +23,9 @@ func SameFailure(s Symptom, f Identity) bool {
 	if !one.IsKnown() || !other.IsKnown() {
 		return s.MayBe(f) || check.Rows().SameFamily(s.Check, f.Broad)
 	}
+	if one.EndedBy != "" && one.EndedBy == other.EndedBy && one.Place == other.Place {
+		return true
+	}
 	hasSameSite := one.Place == other.Place && (one.Call == other.Call || one.Request == other.Request)
 	hasSameDamage := one.Gist == other.Gist && (isPartOf(one.Doubled, other.Doubled) || isPartOf(other.Doubled, one.Doubled))
 	return one.Failed == other.Failed && (hasSameSite || hasSameDamage)

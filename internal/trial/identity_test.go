@@ -26,3 +26,13 @@ func TestSameFailure_OfSingleFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestSameFailure_OfExitsInOtherWords(t *testing.T) {
+	found := Identity{Origin: attempt.Origin{Failed: "reset", Place: "api → db", EndedBy: "INSERT"}}
+	for request, want := range map[string]bool{"INSERT": true, "UPDATE": false, "": false} {
+		again := Identity{Origin: attempt.Origin{Failed: "closed", Place: "api → db", EndedBy: request}}
+		if got := SameFailure(Symptom{Identity: again}, found); got != want {
+			t.Errorf("at %q: got %v", request, got)
+		}
+	}
+}

@@ -30,6 +30,9 @@ func tracedTo(one *try, s trial.Symptom) trial.Symptom {
 		words = append(words, seen.Failed)
 	}
 	s.Origin = attempt.Origin{Failed: strings.Join(words, "; "), Place: one.Place}
+	if s.Check == plan.FindExit {
+		s.Origin.EndedBy = one.Aim.Name
+	}
 	return s
 }
 

@@ -102,11 +102,19 @@ func (u *userSuite) undecidedAttempts() (all []check.Finding) {
 	return all
 }
 
-// waitedForService reports whether a try after some attempts has had a call go unanswered for longer than the system promises to need.
-// No other load runs then, so a test with a time limit would have failed.
-func (u *userSuite) waitedForService(x runfolder.Execution) bool {
-	if len(u.attempts) == 0 || !x.Suite || !x.Kind.IsLast() || x.Early || !u.system.PromisesTime() {
-		return false
+// hangingCall describes the call in which the suite was killed after some attempts, if that is the system's fault; or else "". It is if
+// the run before has ended likewise, and both have waited for longer than the system promises to need.
+func (u *userSuite) hangingCall(x runfolder.Execution) string {
+	if len(u.attempts) == 0 || !x.Suite || !x.Kind.IsLast() || x.Early || !u.plan.Demands(u.system, u.plan.Expect.Recovery) {
+		return ""
 	}
-	return u.study().LongestUnanswered(x.Seen) > max(u.system.Patience(), time.Duration(u.system.LongestTimeout))
+	const toBeKilled = int64(time.Second) // its connections end before its record does
+	promised := max(u.plan.Expect.Recovery.Or(u.system.Patience()), time.Duration(u.system.LongestTimeout))
+	callIn := func(x runfolder.Execution) string {
+		return u.study().OpenThrough(x.Seen, x.To-int64(promised), x.To-toBeKilled)
+	}
+	if callIn(u.commands.Executions[x.Number-1]) == "" {
+		return ""
+	}
+	return callIn(x)
 }

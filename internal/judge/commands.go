@@ -133,6 +133,9 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		f.Since = x.From
 		f.Gists = []string{x.String() + ": hangs"}
 		f.Summary = fmt.Sprintf("%s hangs: it %s, and was killed", x, x.How)
+		if call := t.suite.hangingCall(x); call != "" {
+			f.Summary += ": " + call
+		}
 		if t.steady.waitedInVain(x) {
 			f.Summary += "; until then the harness had waited in vain for " + strings.Join(t.steady.Missing, ", and ")
 		}

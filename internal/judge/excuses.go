@@ -69,7 +69,7 @@ func (j *judgment) excuses() []Excuse {
 		excuse("suite-itself", wrong, sources{check.Commands}, check.Unknown, j.suite.suiteItself,
 			"[Calibration](../guides/suite.md#calibration) was cancelled, or showed that the suite is not idempotent or is too flaky to judge. Or it did not rule out that the suite has used up a rate limit."),
 		excuse("hung-command", late, sources{check.Commands}, check.Unknown, j.tries.hungCommand,
-			"A test command was killed at its time limit. A final check still fails if the steady state never came back. So does the suite after an attempt, if a call got no reply within a stated `recovery`."),
+			"A test command was killed at its time limit. A final check still fails if the steady state never came back. So does the suite after an attempt, if a call twice got no reply within a stated `recovery`."),
 		excuse(excuseShortWatch, []check.Class{check.Crash, check.Liveness}, nil, check.Unknown, j.steady.shortWatch,
 			"A service exited with code 0, or stopped polling without any error. The harness has never observed this service for that long without faults, so that may be normal."),
 		excuse("out-of-memory", all, nil, check.Unknown, j.host.outOfMemory,

@@ -105,7 +105,7 @@ func newJudgment(folder *runfolder.Folder, known *facts, more records) *judgment
 	j.rules = &metricRules{facts: known, folder: folder, coverage: j.coverage, cpu: j.cpu}
 
 	j.commands = &commandLog{Commands: more.commands}
-	j.suite = &userSuite{system: j.system, course: course, commands: j.commands, record: more.suite}
+	j.suite = &userSuite{system: j.system, plan: j.plan, course: course, commands: j.commands, record: more.suite}
 	j.suite.review()
 	j.tries = &commandTries{course: course, commands: j.commands, steady: j.steady, suite: j.suite}
 	j.tests = &testCommands{facts: known, commands: j.commands, coverage: j.coverage, steady: j.steady, suite: j.suite, tries: j.tries}

@@ -18,6 +18,7 @@ const notInterrupted = "but it may have found its own old data, and no control r
 // userSuite tells the failures of the user's suite that count from those that the suite itself causes.
 type userSuite struct {
 	system   *system.System
+	plan     *plan.Plan
 	course   *runfolder.Course
 	commands *commandLog
 	record   *suite.Record // nil: no experiments were made

@@ -150,7 +150,7 @@ func (t *commandTries) skippedBetween(from, to int64) bool {
 // hungCommand explains a command that was killed. A last check that has waited for a system which never came back has no excuse.
 func (t *commandTries) hungCommand(f check.Finding) []trouble {
 	x, found := t.commands.tryOf(f)
-	if !found || f.Check != plan.FindCommand || x.Outcome != runfolder.Hung || t.steady.waitedInVain(x) || t.suite.waitedForService(x) {
+	if !found || f.Check != plan.FindCommand || x.Outcome != runfolder.Hung || t.steady.waitedInVain(x) || t.suite.hangingCall(x) != "" {
 		return nil
 	}
 	return because("give its requests a time limit, or raise `tests: timeout`")

@@ -219,11 +219,12 @@ func TestTries_ASuiteThatHangsInACallBreaksAPromise(t *testing.T) {
 	waiting := suite.Try{Errors: []string{open}, Stops: []suite.Stop{{Error: open, Refused: true, Ended: int64(time.Minute)}}}
 	waiting.ErrorCounts = map[string]int{open: 1}
 	for name, c := range map[string]struct {
-		recovery   time.Duration
-		calm, last suite.Try
-		fails      bool
+		recovery      time.Duration
+		calm, last    suite.Try
+		fails, isOnce bool
 	}{
 		"a call without a reply": {recovery: time.Second, last: waiting, fails: true},
+		"only once":              {recovery: time.Second, last: waiting, isOnce: true},
 		"no promise":             {last: waiting},
 		"within the promise":     {recovery: time.Hour, last: waiting},
 		"the test itself hangs":  {recovery: time.Second},
@@ -232,7 +233,13 @@ func TestTries_ASuiteThatHangsInACallBreaksAPromise(t *testing.T) {
 		u := &userSuite{system: &system.System{}, course: &runfolder.Course{}, commands: &commandLog{}, attempts: make([]attempt.Judged, 1)}
 		u.system.Recovery = yamlfile.Duration(c.recovery)
 		u.record = &suite.Record{Study: suite.Study{Calm: []suite.Try{c.calm}}}
-		if got := u.waitedForService(try{Command: runfolder.SuiteCommand(runfolder.Eventually), Seen: c.last}); got != c.fails {
+		u.plan = &plan.Plan{}
+		last := try{Number: 1, Command: runfolder.SuiteCommand(runfolder.Eventually), Seen: c.last, To: int64(time.Minute)}
+		u.commands.Executions = []try{last, last}
+		if c.isOnce {
+			u.commands.Executions[0] = try{}
+		}
+		if got := u.hangingCall(last); (got == open) != c.fails {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

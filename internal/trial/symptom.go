@@ -17,6 +17,7 @@ import (
 type Symptom struct {
 	Identity
 	Check   string
+	Node    string
 	Former  string // the cause under which an older release has listed it, if that differs
 	Subject string // see runfolder.Subject
 	Summary string
@@ -74,6 +75,7 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 func SymptomOf(f check.Finding) Symptom {
 	broad := causeOf(f)
 	s := Symptom{Identity: Identity{Cause: broad, Broad: broad, Key: broad}, Check: f.Check, Subject: runfolder.Subject(f), Summary: summaryOf(f)}
+	s.Node = f.Node
 	if f.Then != "" {
 		s.Former = runfolder.CrashCause + phrase.Cut(phrase.Kind(f.Then), maxMessage)
 	}

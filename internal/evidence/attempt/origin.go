@@ -4,7 +4,7 @@ package attempt
 type Origin struct {
 	Failed string `json:"failed"` // the test, or else what a check has said, without its values
 	Place  string `json:"place"`  // the service that has met the fault; for a check, the link or the service of the fault
-	// EndedBy is the request whose fault has made a service exit. Its last words differ with the kind of that fault.
+	// EndedBy names a node that has exited, the request of the fault, and any place in its code. Its last words differ with the fault.
 	EndedBy string `json:"ended_by,omitempty"`
 
 	// The rest is empty for a check.

@@ -84,14 +84,15 @@ func (s Study) stops(t Try) []Stop {
 	})
 }
 
-// LongestUnanswered returns how long a request of a try has waited in vain. A stream that calm tries also leave open does not count.
-func (s Study) LongestUnanswered(t Try) (longest time.Duration) {
+// OpenThrough describes a request of a try that has waited for its reply from one moment until another, and never got it; "" if none
+// has. A stream that calm tries also leave open does not count.
+func (s Study) OpenThrough(t Try, from, to int64) string {
 	for _, stop := range s.stops(t) {
-		if noAnswer.MatchString(stop.Error) {
-			longest = max(longest, time.Duration(stop.Ended-stop.Sent))
+		if noAnswer.MatchString(stop.Error) && stop.Sent <= from && to <= stop.Ended {
+			return stop.Error
 		}
 	}
-	return longest
+	return ""
 }
 
 // MayBeStopped reports whether an error may have ended a test of a try. What looks like the repetition of a failed request may be the

@@ -30,8 +30,8 @@ func tracedTo(one *try, s trial.Symptom) trial.Symptom {
 		words = append(words, seen.Failed)
 	}
 	s.Origin = attempt.Origin{Failed: strings.Join(words, "; "), Place: one.Place}
-	if s.Check == plan.FindExit {
-		s.Origin.EndedBy = one.Aim.Name
+	if s.Check == plan.FindExit && one.Aim.Name != "" {
+		s.Origin.EndedBy = s.Node + ": " + one.Aim.Name + strings.TrimPrefix(s.Cause, s.Broad)
 	}
 	return s
 }

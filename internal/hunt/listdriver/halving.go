@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 )
@@ -118,13 +119,20 @@ func (r *round) likeliest(s *search) *try {
 	return nil
 }
 
-// explain ends the searches for a task that has had some symptoms. A new failure ends all, because it may show in another check each time,
-// and the other suspects are tried again anyway. What is known or in doubt must not hide a new failure.
+// explain ends the searches for a task that have had one of some symptoms. What is known or in doubt must not hide a new failure.
 func (d *Driver) explain(s *search, symptoms []trial.Symptom, isNewFailure bool) {
 	for ; s != nil; s = s.whole {
-		isCovered := !d.hasNewFailure(s) && showsAgain(symptoms, s.symptoms)
-		s.isExplained = s.isExplained || s.isOfWarning() || isNewFailure || isCovered
+		isCovered := isNewFailure || !d.hasNewFailure(s)
+		isSame := showsAgain(symptoms, s.symptoms) || (hasOnlyStayedBroken(symptoms) && hasOnlyStayedBroken(s.symptoms))
+		s.isExplained = s.isExplained || s.isOfWarning() || (isCovered && isSame)
 	}
+}
+
+// hasOnlyStayedBroken reports whether a system has not worked again. The wait for its recovery or the suite may notice that first.
+func hasOnlyStayedBroken(symptoms []trial.Symptom) bool {
+	ofSuite := "command: " + runfolder.SuiteCommand(runfolder.Eventually).String()
+	isOther := func(s trial.Symptom) bool { return s.Check != plan.FindRecovery && s.Broad != ofSuite }
+	return len(symptoms) > 0 && !slices.ContainsFunc(symptoms, isOther)
 }
 
 func showsAgain(now, before []trial.Symptom) bool {

@@ -109,7 +109,7 @@ func (c *course) learnTest(ctx context.Context) {
 
 // recoverWithSuite takes an attempt whose test has not passed again. It may only need another test to tidy up after it.
 func (c *course) recoverWithSuite(ctx context.Context) {
-	if last := c.record.Runs[len(c.record.Runs)-1]; !last.Try.HasFailed() { // it hangs, and so would the suite
+	if last := c.record.Runs[len(c.record.Runs)-1]; !last.Try.HasFailed() && last.Try.Slowest > c.Recovery { // a call hangs, and so would the suite
 		c.isStuck = true
 		return
 	}

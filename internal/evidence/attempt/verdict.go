@@ -176,11 +176,11 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 	}
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
 	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
-		v = v.without(control.Try.Explains)
+		v = v.without(func(f suite.Failure) bool { return suite.Explains(control.Try, f) })
 	} else {
 		v = v.without(control.Try.HasTestOf)
 	}
-	mayBeStatus := func(f suite.Failure) bool { return run.Try.MayQuoteError(f) && control.Try.HasTestOf(f) }
+	mayBeStatus := func(f suite.Failure) bool { return suite.MayQuoteError(run.Try, f) && control.Try.HasTestOf(f) }
 	switch {
 	case len(v.Failures) == 0, !hasSameErrors && !run.IsOvercome:
 		return reported

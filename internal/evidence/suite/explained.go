@@ -28,16 +28,16 @@ func (s Study) IsStoppedByError(t Try, f Failure, halfDone bool) bool {
 }
 
 // MayQuoteError reports whether a failure has a number that is also the status of an error of the try.
-func (t Try) MayQuoteError(f Failure) bool { return f.quotesOneOf(t.Errors) }
+func MayQuoteError(t Try, f Failure) bool { return f.quotesOneOf(t.Errors) }
 
 // Explains reports whether a control with the same errors has a failure. One that may quote an error must come from the same statement,
 // as far as the report shows that, and the rest of its words may differ.
-func (t Try) Explains(f Failure) bool {
-	if !t.MayQuoteError(f) {
+func Explains(t Try, f Failure) bool {
+	if !MayQuoteError(t, f) {
 		return t.Shows(f)
 	}
 	return t.hasGoneOnPast(f) || slices.ContainsFunc(t.Failures, func(known Failure) bool {
-		return known.Test == f.Test && known.statement() == f.statement() && t.MayQuoteError(known)
+		return known.Test == f.Test && known.statement() == f.statement() && MayQuoteError(t, known)
 	})
 }
 

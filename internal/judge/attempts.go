@@ -111,9 +111,11 @@ func (u *userSuite) hangingCall(x runfolder.Execution) string {
 	const toBeKilled = int64(time.Second) // its connections end before its record does
 	promised := max(u.plan.Expect.Recovery.Or(u.system.Patience()), time.Duration(u.system.LongestTimeout))
 	callIn := func(x runfolder.Execution) string {
-		return u.study().OpenThrough(x.Seen, x.To-int64(promised), x.To-toBeKilled)
+		end := x.To - toBeKilled
+		return u.study().OpenThrough(x.Seen, end-int64(promised), end)
 	}
-	if callIn(u.commands.Executions[x.Number-1]) == "" {
+	earlier := slices.DeleteFunc(slices.Clone(u.commands.Executions[:x.Number]), func(other runfolder.Execution) bool { return !other.Suite })
+	if len(earlier) == 0 || callIn(earlier[len(earlier)-1]) == "" {
 		return ""
 	}
 	return callIn(x)

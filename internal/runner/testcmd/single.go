@@ -43,8 +43,7 @@ func (c *Composer) Selector(ctx context.Context) onetest.Selector {
 	case c.o.Tests.Only != "", c.singles.isQuiet && len(c.o.Tests.Passing) > 0:
 		names = c.o.Tests.Passing
 	case c.singles.isQuiet:
-		command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: allByName}
-		names = c.runAsSuite(ctx, command, 2*c.suiteLimit(), context.Canceled).Seen.Passed
+		names = c.RunTest(ctx, allByName).Seen.Passed
 	}
 	c.singles.selector = new(c.selectorOf(names))
 	return *c.singles.selector
@@ -69,7 +68,7 @@ func (c *Composer) RunTest(ctx context.Context, test string) runfolder.Execution
 	}
 	command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: test}
 	x := c.runAsSuite(ctx, command, 2*limit, context.Canceled) // all its tests may wait in vain
-	isFirstPass := test != "" && !isKnown && x.Outcome == runfolder.Succeeded
+	isFirstPass := test != "" && test != allByName && !isKnown && x.Outcome == runfolder.Succeeded
 	if isFirstPass && c.singles.selector.IsSelection(test, x.Seen.Passed) {
 		c.singles.times[test] = time.Duration(x.To - x.From)
 	}

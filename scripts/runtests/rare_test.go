@@ -49,10 +49,13 @@ func TestFullSuites_LeaveOutOnlyWhatIsOmitted(t *testing.T) {
 	for _, s := range suites {
 		names = append(names, s.name)
 	}
-	if want := []string{"the module", "the zoo", "the dashboards"}; !slices.Equal(names, want) {
-		t.Errorf("got %q, want %q", names, want)
+	if want := []string{"the module", "the zoo", "the monitoring", "the dashboards"}; !slices.Equal(names, want) {
+		t.Fatalf("got %q, want %q", names, want)
 	}
 	if got := strings.Join(suites[0].args, " "); !strings.Contains(got, "-skip ^TestB$|") || !strings.HasSuffix(got, "-run ^(TestB|TestC)$ whitewater/b") {
 		t.Errorf("the module gets %s", got)
+	}
+	if got := strings.Join(suites[2].args, " "); !strings.Contains(got, "-skip ^TestB$|") || strings.Contains(got, "-run") {
+		t.Errorf("the monitoring gets %s", got)
 	}
 }

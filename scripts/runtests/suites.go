@@ -30,7 +30,7 @@ type suite struct {
 	leavesOut []string // packages whose tests count as skipped
 }
 
-// moduleSuite runs the tests of the main module that some arguments of go test select.
+// moduleSuite runs the tests that some arguments of go test select, by default in the main module.
 func moduleSuite(name string, selection []string) suite {
 	atOnce := strconv.Itoa(runtime.GOMAXPROCS(0) + 1) // one more than processors, because many tests only wait
 	return suite{
@@ -44,6 +44,8 @@ func fullSuites(selection []string, omitted rareList) []suite {
 	const zoo = "^TestZoo($|_)|^TestAbort$"
 	test := []string{"test"}
 	skipped := strings.Join(append(omitted.patterns(), zoo), "|")
+	monitoring := moduleSuite("the monitoring", []string{"-skip", skipped, "./..."})
+	monitoring.dir = "test/monitoring"
 	all := []suite{
 		moduleSuite("the module", append([]string{"-skip", skipped}, selection...)),
 		{
@@ -51,6 +53,7 @@ func fullSuites(selection []string, omitted rareList) []suite {
 			mostBusy: busyCount{repeats: 30, excuses: 3}, // of about 170 tests
 		},
 		{name: "the browser", dir: "test/browser", command: test, args: []string{"./..."}, needs: "chromium"},
+		monitoring,
 		{name: "the dashboards", dir: "deploy/grafana/generate", command: test, args: []string{"./..."}},
 	}
 	if os.Getenv(noZoo) != "" {

@@ -18,7 +18,7 @@ var answers = flag.String("answers", "", "file with the answers of Prometheus to
 // TestDashboards draws Grafana's dashboards. Each panel must show something, and its texts must fit.
 func TestDashboards(t *testing.T) {
 	if *answers == "" {
-		t.Skip("the tests in deploy/ run it, with the answers of a Prometheus")
+		t.Skip("the tests in test/monitoring run it, with the answers of a Prometheus")
 	}
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServer(http.Dir("../..")))

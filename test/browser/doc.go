@@ -5,7 +5,7 @@
 //	go test ./...                        skips if Chromium is not installed
 //	go test ./... -pictures DIR          also saves a picture of each view
 //	go test ./... -run Views -report F   tests the report in the file F
-//	go test ./... -run Dash -answers F   draws the dashboards from F: Prometheus's answers, recorded by the tests in deploy/
+//	go test ./... -run Dash -answers F   draws the dashboards from F: Prometheus's answers, recorded by the tests in test/monitoring
 //
 // This is a module of its own so that the main one does not require chromedp.
 package browser

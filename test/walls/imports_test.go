@@ -91,6 +91,18 @@ func TestWalls_Imports(t *testing.T) {
 	}
 }
 
+// TestWalls_PrometheusStaysInItsModule: even an import in a test would give its hundreds of requirements to each user of our packages.
+func TestWalls_PrometheusStaysInItsModule(t *testing.T) {
+	for _, s := range sources(t) {
+		for _, spec := range s.file.Imports {
+			path := strings.Trim(spec.Path.Value, `"`)
+			if within(path, "github.com/prometheus/prometheus") && !within(s.dir(), "test/monitoring") {
+				t.Errorf("%s imports %s: move it to the module test/monitoring", s.path, path)
+			}
+		}
+	}
+}
+
 // ruleOf returns the innermost rule for a folder.
 func ruleOf(dir string) (importRule, bool) {
 	var best importRule

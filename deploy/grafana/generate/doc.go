@@ -9,6 +9,6 @@
 // ${datasource}; every panel has a unit and a description; no range depends on the scrape interval; no two panels have the same
 // query; series get their colours by position.
 //
-// This is a module of its own, so the programs do not depend on Grafana's SDK. The tests in deploy/ verify the queries against a
+// This is a module of its own, so the programs do not depend on Grafana's SDK. The tests in test/monitoring verify the queries against a
 // running cluster.
 package main

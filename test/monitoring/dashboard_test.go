@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"encoding/json"
@@ -60,7 +60,7 @@ type query struct {
 // readDashboards returns every expression of every committed dashboard.
 func readDashboards(t *testing.T) []query {
 	t.Helper()
-	paths, err := filepath.Glob("grafana/dashboards/*.json")
+	paths, err := filepath.Glob("../../deploy/grafana/dashboards/*.json")
 	if err != nil {
 		t.Fatal(err)
 	}

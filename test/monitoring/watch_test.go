@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"bufio"
@@ -15,7 +15,7 @@ import (
 // that the test can send it a Ctrl-C as a terminal does.
 func watch(t *testing.T, root string, args ...string) *exec.Cmd {
 	t.Helper()
-	script, err := filepath.Abs("../scripts/watch")
+	script, err := filepath.Abs("../../scripts/watch")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"context"
@@ -27,6 +27,12 @@ type targetGroup struct {
 	Labels  map[string]string `json:"labels"`
 }
 
+// The places of the files in the directory of layOut.
+const (
+	copiedConfig = "deploy/prometheus/prometheus.yml"
+	copiedRules  = "deploy/prometheus/rules.yml"
+)
+
 // layOut creates a directory with the committed configuration and a file of targets, where Prometheus looks for them. Alerts fire
 // after a second, so that tests need not wait for the times in the file.
 func layOut(t *testing.T, targets []targetGroup) string {
@@ -46,9 +52,9 @@ func layOut(t *testing.T, targets []targetGroup) string {
 		t.Fatal(err)
 	}
 	for path, content := range map[string][]byte{
-		filepath.Join(root, "deploy", prometheusConfig): config,
-		filepath.Join(root, "deploy", prometheusRules):  rules,
-		filepath.Join(root, ".up", "targets.json"):      discovered,
+		filepath.Join(root, copiedConfig):          config,
+		filepath.Join(root, copiedRules):           rules,
+		filepath.Join(root, ".up", "targets.json"): discovered,
 	} {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			t.Fatal(err)
@@ -72,7 +78,7 @@ func startPrometheus(t *testing.T, targets []targetGroup) *server {
 	t.Helper()
 	root, address := layOut(t, targets), reservePort(t)
 	startProcess(t, findPrometheus(t),
-		"--config.file", filepath.Join(root, "deploy", prometheusConfig),
+		"--config.file", filepath.Join(root, copiedConfig),
 		"--storage.tsdb.path", filepath.Join(root, "tsdb"),
 		"--web.listen-address", address, "--log.level", "warn")
 	s := &server{

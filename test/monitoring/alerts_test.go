@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"fmt"
@@ -36,8 +36,8 @@ func readRules(t *testing.T) []alertRule {
 
 // Each alert fires and falls silent in rules_test.yml.
 func TestPromtoolMakesEachAlertFire(t *testing.T) {
-	promtool(t, "test", "rules", "prometheus/rules_test.yml")
-	raw, err := os.ReadFile("prometheus/rules_test.yml")
+	promtool(t, "test", "rules", "../../deploy/prometheus/rules_test.yml")
+	raw, err := os.ReadFile("../../deploy/prometheus/rules_test.yml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,7 +49,7 @@ func TestPromtoolMakesEachAlertFire(t *testing.T) {
 }
 
 func TestAlertsAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../docs/raftnode/monitoring.md")
+	page, err := os.ReadFile("../../docs/raftnode/monitoring.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"encoding/json"
@@ -46,7 +46,7 @@ func draw(t *testing.T, answers map[string][]series) {
 	if err := os.WriteFile(file, text, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	args := append([]string{"test", "-C", "../test/browser", "-vet=off", "-v", "-run", "^TestDashboards$", ".", "-answers", file}, flags...)
+	args := append([]string{"test", "-C", "../browser", "-vet=off", "-v", "-run", "^TestDashboards$", ".", "-answers", file}, flags...)
 	output, err := cmdtest.Go(t, args...).CombinedOutput()
 	if err != nil {
 		t.Errorf("the dashboards are not right: go %s: %v", strings.Join(args, " "), err)

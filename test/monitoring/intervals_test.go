@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"fmt"
@@ -102,7 +102,7 @@ func (s *server) replayPanels(start time.Time, nodes []string, answers map[strin
 // A Grafana does not start with two default data sources.
 func TestDataSourceIsNotTheDefault(t *testing.T) {
 	var file struct{ Datasources []map[string]any }
-	readYAML(t, "grafana/provisioning/datasources/whitewater.yaml", &file)
+	readYAML(t, "../../deploy/grafana/provisioning/datasources/whitewater.yaml", &file)
 	if file.Datasources[0]["isDefault"] == true {
 		t.Error("the data source has isDefault")
 	}

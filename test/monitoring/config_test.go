@@ -1,4 +1,4 @@
-package deploy_test
+package monitoring_test
 
 import (
 	"bytes"
@@ -12,13 +12,13 @@ import (
 )
 
 const (
-	prometheusConfig = "prometheus/prometheus.yml"
-	prometheusRules  = "prometheus/rules.yml"
+	prometheusConfig = "../../deploy/prometheus/prometheus.yml"
+	prometheusRules  = "../../deploy/prometheus/rules.yml"
 )
 
 func TestPromtoolAcceptsTheConfiguration(t *testing.T) {
 	root := layOut(t, nil)
-	promtool(t, "check", "config", filepath.Join(root, "deploy", prometheusConfig))
+	promtool(t, "check", "config", filepath.Join(root, copiedConfig))
 }
 
 // Debian's Prometheus is much older than the parser of the other tests, and must accept the same expressions.
@@ -65,7 +65,7 @@ func TestGrafanaKnowsTheScrapeInterval(t *testing.T) {
 			} `yaml:"jsonData"`
 		} `yaml:"datasources"`
 	}
-	readYAML(t, "grafana/provisioning/datasources/whitewater.yaml", &provisioned)
+	readYAML(t, "../../deploy/grafana/provisioning/datasources/whitewater.yaml", &provisioned)
 	if len(provisioned.Datasources) != 1 {
 		t.Fatalf("%d data sources, want 1", len(provisioned.Datasources))
 	}
@@ -89,7 +89,7 @@ func TestDashboardProviderReadsGeneratedFiles(t *testing.T) {
 			} `yaml:"options"`
 		} `yaml:"providers"`
 	}
-	readYAML(t, "grafana/provisioning/dashboards/whitewater.yaml", &provisioned)
+	readYAML(t, "../../deploy/grafana/provisioning/dashboards/whitewater.yaml", &provisioned)
 	if provisioned.APIVersion != 1 || len(provisioned.Providers) != 1 {
 		t.Fatalf("provisioning = %+v, want version 1 with one provider", provisioned)
 	}

@@ -63,17 +63,24 @@ test: build ## run the quick suite: every package, with fewer seeds and without 
 test-all: build ## run every test at full depth, with the manual's examples, the browser and the servers that are installed: docs/project/testing.md
 	@$(RUNTESTS)
 
+# The tests come last, so that the list of what they have skipped stands above the summary.
+.PHONY: check
+check: ## build, lint and run the quick suite, without root; installs the linters: CONTRIBUTING.md
+	@scripts/prepare-check
+	@scripts/steps build lint test
+
 .PHONY: lint
 lint: export GOGC = 400
 lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities; NEWEST=1: only with the newest release
 	@test -z "$$($(TOOL) gofumpt -l .)" || { $(TOOL) gofumpt -l .; echo 'run make fmt'; exit 1; }
-	$(GO) vet ./... && $(GO) vet -C deploy/grafana/generate ./... && $(GO) vet -C test/browser ./...
+	$(GO) vet ./... && $(GO) vet -C deploy/grafana/generate ./... && $(GO) vet -C test/browser ./... && $(GO) vet -C test/monitoring ./...
 	$(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
 	$(TOOL) staticcheck ./...
+	staticcheck=$$($(TOOL) -n staticcheck) && cd test/monitoring && "$$staticcheck" ./...
 	scripts/lint-new
 	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck $(if $(NEWEST),-newest)
 	$(GO) test -vet=off -count=1 ./test/compat/...
-	scripts/vulncheck
+	@$(MAKE) --no-print-directory vulncheck
 
 .PHONY: fmt
 fmt: ## format the code

@@ -5,6 +5,10 @@ release-check: ## run all that .ci/run leaves out, or runs only in part: docs/pr
 	@scripts/steps lint test-race 'test-all NO_ZOO=1' upgrade-test slurm-test mutants sim test-bench cross-build
 	@echo "If this clone has no changes, save its commit in .ci/checked: $$(git rev-parse --short=8 HEAD)"
 
+.PHONY: vulncheck
+vulncheck: ## look for known vulnerabilities, or say NOT CHECKED; STRICT=1: fail then; VULNDB=URL: use a copy of the database
+	@scripts/allow-unchecked 'known vulnerabilities' scripts/vulncheck
+
 .PHONY: upgrade-test
 upgrade-test: ## upgrade a cluster of each release (NEWEST=1: of the newest) under writes, and compare the harness's results with the last release: docs/project/upgrading.md
 	$(ROOMY) $(GO) test -vet=off -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./test/upgrade -releases $(if $(NEWEST),-newest)
@@ -34,7 +38,7 @@ lab-test: build ## test a lab-style Raft as real processes, and copies of it wit
 SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEveryStep|TestDamage_EveryByte|TestDecide_AgreesWithPorcupine|TestDelivery_SoundQueue|TestEval_NestedConditions|TestFault_AtEveryStep|TestFault_FailedSyncs|TestFlip_EveryByte|TestInspect_AgreesWithOpen|TestMarshal_EveryShippedScenarioSurvives|TestNearby_AgreesWithPorcupine|TestRandomRuns|TestRemoval_AnySubsetComesBack|TestRun_Sound|TestSearch_AgreesWithAllCycles|TestSeed_RemovingAStepLeavesTheOthersAlone|TestSimplify_ChangesNoVerdict|TestSimplify_RevisionsOnlyFromReads|TestSimulation)$$
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
-UNRACED := deploy mutants% packaging schemas test/% pkg/raft/protocol internal/command/jepsen% \
+UNRACED := mutants% packaging schemas test/% pkg/raft/protocol internal/command/jepsen% \
 	$(addprefix internal/,launch/labnode hunt/draw report/export report/view plan plan/fault/damage plan/selector system system/compose) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	$(addprefix internal/,network/request network/request/statement instrument/symbols base/reference base/secret base/yamlfile)

@@ -26,7 +26,7 @@ func rareTests() rareList {
 		{name: "the browser", module: "test/browser", folders: []string{"test/browser", "internal/report/page", "internal/report/console", "internal/report/view"}},
 		{name: "the generator of the dashboards", module: "deploy/grafana/generate", folders: []string{"deploy/grafana"}},
 		{
-			name: "the alerts and dashboards in Prometheus", folders: []string{"deploy"},
+			name: "the alerts and dashboards in Prometheus", folders: []string{"deploy", "test/monitoring"},
 			pattern: "^TestAlertsFireAndFallSilent$|^TestAlertsCatchPlantedBugs$|^TestAlertsAtEachInterval$|^TestPanelsShowWhatHappened$",
 		},
 		{
@@ -41,6 +41,7 @@ func rareTests() rareList {
 			name: "the zoo's single tests", pattern: "^TestSelection$",
 			folders: []string{"test/zoo/selection_test.go", "test/zoo/till", "internal/runner", "internal/hunt"},
 		},
+		{name: "the scripts of make check", pkg: "test/scripts", folders: []string{"test/scripts", "scripts", "Makefile", "test/tests.mk", "tools.mod"}},
 		{name: "the probes of Linux", pattern: "^TestProbes$", folders: []string{"test/conformance", "internal/instrument"}},
 		{name: "the installed manual", pattern: "^TestManual_", folders: []string{"packaging", "docs/getting-started.md", "examples/orders", "examples/shop"}},
 		{name: "the lab's suites", pattern: "^TestLabSuites$", folders: []string{"test/doctest/labsuites_test.go", "docs/guides/mit-lab.md", "pkg/raft/lab"}},

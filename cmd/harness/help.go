@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
+
+	"whitewater/pkg/completion"
 )
 
 // The help is as wide as the terminal, within these limits.
@@ -46,7 +48,7 @@ func printHelp(cmd *cobra.Command, _ []string) {
 	}
 	section("Commands", commandList(cmd, "", width))
 	for _, group := range groupFlags(cmd) {
-		section(group.Name(), group.FlagUsagesWrapped(width))
+		section(group.Name(), completion.FlagHelp(group, width))
 	}
 	if cmd.HasAvailableSubCommands() {
 		fmt.Fprintf(out, "\n%s COMMAND --help describes a command.\n", cmd.CommandPath())

@@ -8,7 +8,7 @@ import (
 	"whitewater/pkg/completion"
 )
 
-const rootExamples = `  harness checklist compose.yaml --suite 'pytest e2e'  # try each fault once
+const rootExamples = `  harness checklist compose.yaml --suite 'pytest e2e'  # try each distinct fault
   harness hunt compose.yaml --suite 'pytest e2e'       # try random faults
   harness test etcd leader-kill                        # run one scenario
   harness open                                         # open the newest report`
@@ -42,7 +42,7 @@ func newRootCommand(program string) *cobra.Command {
 	group("Find bugs", newChecklistCommand(), newTestCommand(), newHuntCommand(), newRunCommand(), newListCommand(), newMaelstromCommand())
 	group("Work with results", newOpenCommand(), newCheckCommand(), newExportCommand(), newMergeCommand())
 	group("Explore a live cluster", newUpCommand(), newExecCommand(), newLogsCommand(), newNodeCommand(), newLoadCommand(), newDownCommand(), newObserveCommand())
-	group(others, newSchemaCommand(), newImagesCommand(), newProxyCommand(), newRelayCommand(), completion.NewCommand("harness"))
+	group(others, newSchemaCommand(), newImagesCommand(), newProxyCommand(), newRelayCommand(), newVersionCommand(), completion.NewCommand("harness"))
 	root.SetHelpFunc(printHelp)
 	root.SetHelpCommandGroupID(others)
 	completion.AddValues(root)

@@ -39,6 +39,7 @@ func commands() []command {
 		{"restore", "BACKUP", "start a new cluster from a backup", 1, 1, restoreCommand},
 		{"recover", "--data-dir DIR --yes", "continue with one node after most disks are lost", 0, 0, recoverCommand},
 		{"certs", "--out DIR NAME…", "make certificates for trying out TLS", 0, -1, certsCommand},
+		{"version", "", "print the version", 0, 0, versionCommand},
 	}
 }
 
@@ -78,10 +79,10 @@ func (c command) run(args []string, stdout, stderr io.Writer) int {
 	err := flags.Parse(args)
 	switch {
 	case errors.Is(err, pflag.ErrHelp):
-		fmt.Fprintf(stdout, "usage: %s\n\n%s.\n\n%s", c.usage(), strings.ToUpper(c.about[:1])+c.about[1:], flags.FlagUsagesWrapped(helpWidth))
+		fmt.Fprintf(stdout, "usage: %s\n\n%s.\n\n%s", c.usage(), strings.ToUpper(c.about[:1])+c.about[1:], completion.FlagHelp(flags, helpWidth))
 		return exitOK
 	case err == nil && (flags.NArg() < c.least || c.most >= 0 && flags.NArg() > c.most):
-		err = fmt.Errorf("got %d arguments: write %s", flags.NArg(), c.usage())
+		err = fmt.Errorf("wrong number of arguments (%d): write %s", flags.NArg(), c.usage())
 	}
 	if err != nil {
 		return c.misused(stderr, err)

@@ -142,11 +142,11 @@ func printSegment(w io.Writer, s storage.SegmentReport) {
 		fmt.Fprintf(w, "%s: %d bytes, restored by a power loss; the next start removes it again\n", s.File, s.Bytes)
 		return
 	}
-	fmt.Fprintf(w, "%s: %d bytes, begins at index %d, %d batches: %d entries", s.File, s.Bytes, s.First, s.Batches, s.Entries)
+	fmt.Fprintf(w, "%s: %d bytes, begins at index %d, batches: %d, entries: %d", s.File, s.Bytes, s.First, s.Batches, s.Entries)
 	if s.Entries > 0 {
 		fmt.Fprintf(w, " (%v to %v)", s.Low, s.High)
 	}
-	fmt.Fprintf(w, ", %d hard states, %d base records", s.HardStates, s.Bases)
+	fmt.Fprintf(w, ", hard states: %d, base records: %d", s.HardStates, s.Bases)
 	if s.Bad >= 0 {
 		fmt.Fprintf(w, "; the batch at offset %d does not verify", s.Bad)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"whitewater/internal/base/version"
+	"whitewater/pkg/completion"
 )
 
 // visitSettings calls visit for each flag except --print-config and --version.
@@ -43,6 +44,13 @@ func orDash(value string) string {
 // versionLine is the output of --version and the first line that a node prints.
 func versionLine() string { return "raftnode " + version.String() }
 
+func versionCommand(*pflag.FlagSet) action {
+	return func(_ []string, stdout, _ io.Writer) int {
+		fmt.Fprintln(stdout, versionLine())
+		return exitOK
+	}
+}
+
 // helpWidth is the column at which --help wraps.
 const helpWidth = 100
 
@@ -61,5 +69,5 @@ or does something else; raftnode COMMAND --help shows the flags of a command:
 Flags of a node. Each can also be set by an environment variable: RAFTNODE_RPC_LISTEN stands for
 --rpc-listen. The flag takes precedence.
 
-%s`, f.FlagUsagesWrapped(helpWidth))
+%s`, completion.FlagHelp(f, helpWidth))
 }

@@ -9,5 +9,5 @@
 //	ok, err := completion.Run(args, tree, stdout, stderr) // one whose flags are a pflag.FlagSet
 //
 // What can follow a flag depends on the name of its value in the usage text (pflag.UnquoteUsage): files for FILE, directories for DIR and
-// DIRECTORY, and nothing for numbers and times. [Choices] lists the values of other flags.
+// DIRECTORY, and nothing for numbers and times. [Choices] lists the values of other flags. [FlagHelp] lists the flags for --help.
 package completion

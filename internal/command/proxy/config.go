@@ -66,9 +66,9 @@ func parse(args, environ []string, stdout io.Writer) (config, error) {
 	}
 	switch {
 	case *help:
-		_, err := fmt.Fprintf(stdout, "Usage: chaosproxy [flags]\n       chaosproxy ctl COMMAND, to control a running one (see chaosproxy ctl --help)\n       chaosproxy completion bash|zsh|fish, to complete commands and flags in a shell\n\n%s\nEach flag can be given as an environment variable, --log-level as %sLOG_LEVEL.\n", flags.FlagUsagesWrapped(helpWidth), envPrefix)
+		_, err := fmt.Fprintf(stdout, "Usage: chaosproxy [flags]\n       chaosproxy ctl COMMAND, to control a running one (see chaosproxy ctl --help)\n       chaosproxy completion bash|zsh|fish, to complete commands and flags in a shell\n\n%s\nEach flag can be given as an environment variable, --log-level as %sLOG_LEVEL.\n", completion.FlagHelp(flags, helpWidth), envPrefix)
 		return c, errors.Join(errAnswered, err)
-	case *printVersion:
+	case *printVersion, slices.Equal(args, []string{"version"}):
 		_, err := fmt.Fprintf(stdout, "chaosproxy %s\n", version.String())
 		return c, errors.Join(errAnswered, err)
 	case flags.NArg() > 0:

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/spf13/pflag"
+
+	"whitewater/pkg/completion"
 )
 
 // command is one command of the command line.
@@ -83,14 +85,14 @@ func (c command) help(flags *pflag.FlagSet) string {
 		usage += " " + c.args
 	}
 	about := strings.ToUpper(c.about[:1]) + c.about[1:]
-	return fmt.Sprintf("Usage: %s\n\n%s.\n\n%s", usage, about, flags.FlagUsagesWrapped(helpWidth))
+	return fmt.Sprintf("Usage: %s\n\n%s.\n\n%s", usage, about, completion.FlagHelp(flags, helpWidth))
 }
 
 // checkArguments reports too few or too many arguments.
 func (c command) checkArguments(args []string) error {
 	switch {
 	case len(args) < c.least:
-		return usagef("%d arguments given, wanted: %s", len(args), c.args)
+		return usagef("too few arguments, wanted: %s", c.args)
 	case c.most == 0 && len(args) > 0:
 		return usagef("unexpected argument %q", args[0])
 	case c.most >= 0 && len(args) > c.most:
@@ -108,7 +110,7 @@ func overview(flags *pflag.FlagSet) string {
 		rows = append(rows, []string{"  " + c.name() + " " + c.args, c.about})
 	}
 	b.WriteString(aligned(rows))
-	fmt.Fprintf(&b, "\nFlags of every command:\n%s", flags.FlagUsagesWrapped(helpWidth))
+	fmt.Fprintf(&b, "\nFlags of every command:\n%s", completion.FlagHelp(flags, helpWidth))
 	b.WriteString("\nExit codes: 0 done, 1 rejected or failed, 3 bad command line.\n")
 	return b.String()
 }

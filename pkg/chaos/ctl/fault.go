@@ -156,6 +156,9 @@ func setupFaultRelease(flags *pflag.FlagSet) action {
 		if len(released.Links) > 0 {
 			where = " on " + shown(released.Links)
 		}
+		if released.Released == 1 {
+			return s.answer(released, "Released 1 message%s", where)
+		}
 		return s.answer(released, "Released %d messages%s", released.Released, where)
 	}
 }

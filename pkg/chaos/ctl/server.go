@@ -41,7 +41,11 @@ func batch(ctx context.Context, s *session, args []string) error {
 		At      time.Time `json:"at"`
 		Results []any     `json:"results"`
 	}{applied.At, applied.Results}
-	return s.answer(done, "Made %d changes at %s", len(applied.Results), applied.At.Format(time.RFC3339Nano))
+	at := applied.At.Format(time.RFC3339Nano)
+	if len(applied.Results) == 1 {
+		return s.answer(done, "Made 1 change at %s", at)
+	}
+	return s.answer(done, "Made %d changes at %s", len(applied.Results), at)
 }
 
 func setupWatch(flags *pflag.FlagSet) action {

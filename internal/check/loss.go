@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/pkg/harness/load"
 )
 
@@ -55,7 +56,7 @@ func (r *Result) reportLosses() {
 	r.first = Finding{Kind: first.kind, Why: first.why, When: first.acknowledged, Seen: first.seen, Node: first.node, What: what}
 	r.first.Summary = r.Run.Offset(first.acknowledged) + " " + what
 	if more := len(losses) - len(lines); more > 0 {
-		lines = append(lines, fmt.Sprintf("and %d more lost writes", more))
+		lines = append(lines, "and "+phrase.Count(more, "more lost write"))
 	}
 	r.evidence, r.named = append(lines, r.evidence...), nil
 	for _, l := range losses[:min(len(losses), maxOperations)] {

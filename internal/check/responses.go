@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/pkg/harness/load"
 )
 
@@ -28,5 +29,5 @@ func responses(_ context.Context, r *Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d responses follow the rules of the protocol", r.Judged)
+	return fmt.Sprintf("%s %s the rules of the protocol", phrase.Count(r.Judged, "response"), phrase.Agree(r.Judged, "follows", "follow"))
 }

@@ -54,7 +54,7 @@ func (s *starter) runHook(ctx context.Context, n *Node, hook system.Hook) error 
 	}
 	if err := cmd.Wait(); err != nil {
 		lines, _ := crash.Tail(log.Name(), 0) // the exit code must do without them
-		return fmt.Errorf("%w: %s", err, crash.CauseLine(lines))
+		return fmt.Errorf("%w: %s", err, crash.WithCause(lines, crash.CauseLine(lines)))
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/cluster/host"
 	"whitewater/pkg/harness/record"
 )
@@ -227,7 +228,7 @@ func explain(p host.Process, err error) error {
 		return err
 	}
 	l := s.life.Load()
-	return fmt.Errorf("%w; it has been restarted %d times, last after %s", err, l.restarts, l.before)
+	return fmt.Errorf("%w; it has been restarted %s, last after %s", err, phrase.Count(l.restarts, "time"), l.before)
 }
 
 // current returns the latest process of a supervisor, and any other process as it is.

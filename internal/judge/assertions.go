@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
@@ -80,7 +81,7 @@ func foldProperties(findings []check.Finding) (folded []check.Finding) {
 	}
 	for verdict, i := range last {
 		if more := count[verdict] - mostBrokenShown; more > 0 {
-			folded[i].Evidence = append(folded[i].Evidence, fmt.Sprintf("and %d more properties are broken", more))
+			folded[i].Evidence = append(folded[i].Evidence, fmt.Sprintf("and %s %s broken", phrase.Count(more, "more property"), phrase.Agree(more, "is", "are")))
 		}
 	}
 	return folded
@@ -205,7 +206,8 @@ func (c *claims) summary() check.Finding {
 	for _, one := range c.all {
 		count[one.Outcome]++
 	}
-	f := check.Finding{Check: plan.FindAssertions, Verdict: check.Pass, Summary: fmt.Sprintf("%d of %d properties held", count[runfolder.Held], len(c.all))}
+	f := check.Finding{Check: plan.FindAssertions, Verdict: check.Pass, Summary: fmt.Sprintf("%d of %s held",
+		count[runfolder.Held], phrase.Count(len(c.all), "property"))}
 	if count[runfolder.Held] == 0 {
 		f.Verdict = check.NotObserved
 	}

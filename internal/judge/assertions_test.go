@@ -48,7 +48,7 @@ func TestAssertions_Verdicts(t *testing.T) {
 		summary                   string
 		standing                  runfolder.Standing
 	}{
-		{"true", "n1/main", holds + holds[:40], check.FaultKill, check.Pass, "1 of 1 properties held; torn lines: 1", runfolder.Held},
+		{"true", "n1/main", holds + holds[:40], check.FaultKill, check.Pass, "1 of 1 property held; torn lines: 1", runfolder.Held},
 		{"false", "n1/main", holds + breaks + holds, check.FaultKill, check.Fail, `the assertion "paid" was false on n1, at a.sh:2: {"sum":3}`, runfolder.Broken},
 		{"own bad disk", "n1/main", breaks, check.FaultDamage, check.Allowed, "that is allowed", runfolder.Excused},
 		{"other bad disk", "n2/main", breaks, check.FaultDamage, check.Fail, "was false on n2", runfolder.Broken},

@@ -31,7 +31,7 @@ func TestJudgeBypasses(t *testing.T) {
 			t.Errorf("findings %v, want an unknown one with %q", r.reach.flaws, want)
 		}
 		load := check.Load().Judge(t.Context(), &check.Run{Faults: r.course.Faults, Missing: check.Clients})
-		if load.Summary != "1 faults had an effect" {
+		if load.Summary != "1 fault had an effect" {
 			t.Errorf("the check of the load says %q", load.Summary)
 		}
 	}

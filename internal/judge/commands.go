@@ -9,6 +9,7 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/assertion"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -110,6 +111,9 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 			f.Summary = fmt.Sprintf("%s failed without any output (%s)", x, x.How)
 		} else {
 			f.Summary = fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How)
+		}
+		if cause := crash.AboveHint(x.Last, x.Said); cause != "" { // the hint stays, because users' patterns may match it
+			f.Summary = cause + " … " + f.Summary
 		}
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -75,7 +76,7 @@ func signOfLife(o check.Outage, history []load.Operation) (sign string, when int
 	case 1:
 		return "answered a request", when
 	}
-	return fmt.Sprintf("answered %d requests", answers), when
+	return "answered " + phrase.Count(answers, "request"), when
 }
 
 func (r *faultReach) missedServer(f check.Finding) []trouble {

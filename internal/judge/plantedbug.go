@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -65,7 +66,8 @@ func (b *plantedBug) canFail(name string, findings []check.Finding) bool {
 
 // expected reports whether f is a failure that the scenario expects.
 func expected(x *plan.ExpectFail, f check.Finding) bool {
-	says := strings.Contains(f.Summary, x.Saying) || strings.Contains(f.FormerSummary, x.Saying)
+	wordings := []string{f.Summary, f.FormerSummary, phrase.AsFormerly(f.Summary)}
+	says := slices.ContainsFunc(wordings, func(text string) bool { return strings.Contains(text, x.Saying) })
 	return f.Verdict == check.Fail && namesCheckOf(x, f) && says
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -42,7 +43,8 @@ func (sv *service) testedLittle(history []load.Operation) string {
 	case sv.cutShort():
 		return ""
 	case 2*s.Skipped > s.Tried:
-		return fmt.Sprintf("%d of %d steps were skipped; the first was %s", s.Skipped, s.Tried, s.FirstSkipped)
+		return fmt.Sprintf("%d of %s %s skipped; the first was %s",
+			s.Skipped, phrase.Count(s.Tried, "step"), phrase.Agree(s.Skipped, "was", "were"), s.FirstSkipped)
 	case s.Skipped > 0 && len(sv.course.Faults) == 0 && plan.HasStep(sv.plan, isFault):
 		return "no fault happened; the first step that was skipped was " + s.FirstSkipped
 	}
@@ -82,7 +84,7 @@ func (sv *service) poorService(history []load.Operation) string {
 	}
 	text := fmt.Sprintf("the system served nobody for %v of %v", unserved.Round(time.Second), length.Round(time.Second))
 	if idle := idleFaults(sv.course.Faults, served); sv.plan.BestEffort && 4*unserved > 3*length && idle >= 3 && 2*idle > len(sv.course.Faults) {
-		return fmt.Sprintf("%s, so %d of %d faults met no operation", text, idle, len(sv.course.Faults))
+		return fmt.Sprintf("%s, so %d of %s met no operation", text, idle, phrase.Count(len(sv.course.Faults), "fault"))
 	}
 	if calm := length - covered(faulty, whole); 4*unexplained > 3*calm && 2*unexplained > length && unexplained > 2*failover {
 		return text + ", mostly without a fault"
@@ -135,7 +137,8 @@ func (sv *service) mostlyRefused(history []load.Operation, faulty []span) string
 		}
 	}
 	if asked := ok + len(failed); asked >= leastAsked && 20*ok < asked {
-		return fmt.Sprintf("only %d of %d operations succeeded while no fault was active; the first that did not: %s", ok, asked, load.FirstProblem(failed, ""))
+		return fmt.Sprintf("only %d of %s succeeded while no fault was active; the first that did not: %s",
+			ok, phrase.Count(asked, "operation"), load.FirstProblem(failed, ""))
 	}
 	return ""
 }

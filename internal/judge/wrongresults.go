@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
@@ -177,8 +178,8 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 		return because("but calibration could not show how the test fails when a service is merely slow")
 	}
 	repeats := u.record.Repeats[wrong.Form()]
-	return because(fmt.Sprintf("but it recurred in only %d of %d further runs, which a flaky test can explain",
-		len(repeats.Recurred), repeats.Missed+len(repeats.Recurred)))
+	return because(fmt.Sprintf("but it recurred in only %d of %s, which a flaky test can explain",
+		len(repeats.Recurred), phrase.Count(repeats.Missed+len(repeats.Recurred), "further run")))
 }
 
 // StudyNeed says what a run asks of experiments with the suite.

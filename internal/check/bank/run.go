@@ -2,8 +2,8 @@ package bank
 
 import (
 	"context"
-	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -32,7 +32,7 @@ func Total() check.Check {
 					r.Name(op)
 				}
 			}
-			return fmt.Sprintf("%d reads saw the right total", r.Judged)
+			return phrase.Count(r.Judged, "read") + " saw the right total"
 		},
 	}
 }

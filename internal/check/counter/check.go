@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -35,9 +36,11 @@ func examine(r *check.Result, fresh bool) string {
 		examineKey(r, byKey[key])
 	}
 	if !fresh {
-		return fmt.Sprintf("%d final reads of %d counters are within their bounds", r.Judged, len(byKey))
+		return fmt.Sprintf("%s of %s %s bounds",
+			phrase.Count(r.Judged, "final read"), phrase.Count(len(byKey), "counter"), phrase.Agree(r.Judged, "is within its", "are within their"))
 	}
-	return fmt.Sprintf("%d reads of %d counters are within their bounds", r.Judged, len(byKey))
+	return fmt.Sprintf("%s of %s %s bounds",
+		phrase.Count(r.Judged, "read"), phrase.Count(len(byKey), "counter"), phrase.Agree(r.Judged, "is within its", "are within their"))
 }
 
 func examineKey(r *check.Result, ops []*load.Operation) {

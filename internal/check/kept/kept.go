@@ -2,10 +2,10 @@ package kept
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -39,7 +39,7 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 	}
 	balances(r, finals)
-	return fmt.Sprintf("the final reads agree with %d committed writes", r.Judged)
+	return "the final reads agree with " + phrase.Count(r.Judged, "committed write")
 }
 
 func writes(r *check.Result, op load.Operation, finals map[string][]final) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -42,9 +43,11 @@ func linearizability(ctx context.Context, r *check.Result, history History) stri
 	r.Observed.Answers(r.Run.History, func(op *load.Operation) bool { return op.Kind != load.Put && op.Kind != load.Append })
 	reportContradictions(r, j.search, history, j.found)
 	if undecided > 0 {
-		r.Unknown("%d of %d keys were not decided: %s; %s", undecided, len(keys), j.whyStopped(), j.howToRaise(r.Run.CheckCommand))
+		r.Unknown("%d of %s %s not decided: %s; %s",
+			undecided, phrase.Count(len(keys), "key"), phrase.Agree(undecided, "was", "were"), j.whyStopped(), j.howToRaise(r.Run.CheckCommand))
 	}
-	return fmt.Sprintf("%d operations on %d keys are linearizable", r.Judged, len(keys))
+	return fmt.Sprintf("%s on %s %s linearizable",
+		phrase.Count(r.Judged, "operation"), phrase.Count(len(keys), "key"), phrase.Agree(r.Judged, "is", "are"))
 }
 
 // judge decides the keys of one history.

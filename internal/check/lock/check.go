@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -50,10 +51,11 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 	}
 	if early > 0 {
-		r.Remark("after a clock fault, %d leases ended early: with `promises: %s` that fails, and with %s it is expected",
-			early, check.PromiseMonotonicLeases, check.PromiseWallClockLeases)
+		r.Remark("after a clock fault, %s ended early: with `promises: %s` that fails, and with %s it is expected",
+			phrase.Count(early, "lease"), check.PromiseMonotonicLeases, check.PromiseWallClockLeases)
 	}
-	return fmt.Sprintf("%d grants of %d locks have rising tokens and do not overlap", total, len(acquired))
+	return fmt.Sprintf("%s of %s %s not overlap",
+		phrase.Count(total, "grant"), phrase.Count(len(acquired), "lock"), phrase.Agree(total, "has a rising token and does", "have rising tokens and do"))
 }
 
 func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int64, byWall bool) ([]Grant, error) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -63,7 +64,8 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 	}
 	e.judgeLosses()
-	return fmt.Sprintf("all %d acknowledged messages of %d logs were polled, each at its offset", r.Judged, len(e.logs))
+	return fmt.Sprintf("all %s of %s %s polled, each at its offset",
+		phrase.Count(r.Judged, "acknowledged message"), phrase.Count(len(e.logs), "log"), phrase.Agree(r.Judged, "was", "were"))
 }
 
 func (e examination) log(key string) *log {
@@ -222,6 +224,7 @@ func (e examination) judgeLosses() {
 		}
 	}
 	if unseen > 0 { // the final reads do not wait for messages that have been polled
-		e.Unknown("%d acknowledged messages were polled before a node went down at %s, but never again, so they may be lost", unseen, e.Run.Offset(lastKill))
+		e.Unknown("%s %s polled before a node went down at %s, but never again, so %s may be lost",
+			phrase.Count(unseen, "acknowledged message"), phrase.Agree(unseen, "was", "were"), e.Run.Offset(lastKill), phrase.Agree(unseen, "it", "they"))
 	}
 }

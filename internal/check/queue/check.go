@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -39,8 +40,8 @@ func examine(_ context.Context, r *check.Result) string {
 			r.Fail(p.Second.Call, "", "the message %s was sent after %s had been acknowledged, but was delivered before it", p.Second.Input, p.First.Input)
 		}
 	}
-	summary := fmt.Sprintf("%d acknowledged messages were delivered, with %d duplicates and %d overtaken",
-		found.Acknowledged-len(found.Missing), len(found.Duplicated), len(found.Overtaken))
+	summary := fmt.Sprintf("%s %s delivered, with %s and %d overtaken",
+		phrase.Count(found.Acknowledged-len(found.Missing), "acknowledged message"), phrase.Agree(found.Acknowledged-len(found.Missing), "was", "were"), phrase.Count(len(found.Duplicated), "duplicate"), len(found.Overtaken))
 	if len(found.Missing) > 0 {
 		summary += fmt.Sprintf("; %d more may have gone to dequeues of unknown outcome", len(found.Missing))
 	}
@@ -50,7 +51,8 @@ func examine(_ context.Context, r *check.Result) string {
 func reportMissing(r *check.Result, found Result) {
 	switch {
 	case len(found.Missing) > 0 && !found.Drained:
-		r.Unknown("%d acknowledged messages were not delivered, but the queue was not drained", len(found.Missing))
+		r.Unknown("%s %s not delivered, but the queue was not drained",
+			phrase.Count(len(found.Missing), "acknowledged message"), phrase.Agree(len(found.Missing), "was", "were"))
 	case len(found.Missing) <= found.Blind:
 	case found.Blind > 0:
 		for _, op := range found.Missing {

@@ -2,10 +2,10 @@ package raft
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -31,7 +31,7 @@ func appliedBehindCommit(_ context.Context, r *check.Result) string {
 			appliedAfterCommit(r, p, snapshots, committedBy)
 		}
 	}
-	return fmt.Sprintf("applied ≤ committed ≤ last index in %d observations", r.Judged)
+	return "applied ≤ committed ≤ last index in " + phrase.Count(r.Judged, "observation")
 }
 
 // atMost reports a failure if the metric named by "low" is greater than the one named by "high" in one sample.

@@ -2,8 +2,8 @@ package raft
 
 import (
 	"context"
-	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -22,7 +22,7 @@ func commitMonotonic(_ context.Context, r *check.Result) string {
 			commitsIncrease(r, p)
 		}
 	}
-	return fmt.Sprintf("no commit index decreased in %d observations", r.Judged)
+	return "no commit index decreased in " + phrase.Count(r.Judged, "observation")
 }
 
 // neverDecreases compares the values of a metric over the samples of one process.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -26,5 +27,6 @@ func commitRule(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d commits by leaders, each up to an entry of the leader's own term", r.Judged)
+	return fmt.Sprintf("%s by %s up to an entry of the leader's own term",
+		phrase.Count(r.Judged, "commit"), phrase.Agree(r.Judged, "a leader,", "leaders, each"))
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
 	"whitewater/pkg/harness/load"
@@ -28,7 +29,8 @@ func withLogs(durability check.Check) check.Check {
 		r.Judged = 0
 		finalLogs(r)
 		restarts(r)
-		return fmt.Sprintf("%d acknowledged writes are in the final state and in the final logs", r.Judged)
+		return fmt.Sprintf("%s %s in the final state and in the final logs",
+			phrase.Count(r.Judged, "acknowledged write"), phrase.Agree(r.Judged, "is", "are"))
 	}
 	return durability
 }

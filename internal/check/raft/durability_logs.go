@@ -3,6 +3,7 @@ package raft
 import (
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
 )
@@ -53,7 +54,8 @@ func finalLogs(r *check.Result) {
 		switch {
 		case holders.majorityOf(members):
 		case holdersAndMissing.majorityOf(members):
-			r.Unknown("the final logs of %d nodes are missing, so it is not known whether a majority holds entry %d", len(r.Run.Nodes)-len(logs), op.Index)
+			r.Unknown("the final logs of %s are missing, so it is not known whether a majority holds entry %d",
+				phrase.Count(len(r.Run.Nodes)-len(logs), "node"), op.Index)
 			return
 		default:
 			who := holders.String()

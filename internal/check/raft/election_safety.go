@@ -3,9 +3,9 @@ package raft
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -36,10 +36,7 @@ func electionSafety(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	if len(winners) == 1 {
-		return "1 term with one leader"
-	}
-	return fmt.Sprintf("%d terms with one leader each", len(winners))
+	return phrase.Count(len(winners), "term") + " with one leader" + phrase.Agree(len(winners), "", " each")
 }
 
 // winner is a node that won an election.

@@ -2,11 +2,11 @@ package raft
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"slices"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -30,7 +30,7 @@ func heartbeatAgreement(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("nodes and proxy agree on %d heartbeats", r.Judged)
+	return "nodes and proxy agree on " + phrase.Count(r.Judged, "heartbeat")
 }
 
 // compareHeartbeats judges the counts of one link.

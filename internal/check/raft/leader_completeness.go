@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -26,7 +27,7 @@ func leaderCompleteness(_ context.Context, r *check.Result) string {
 			holdsCommitted(r, l, log, committed)
 		})
 	}
-	return fmt.Sprintf("%d leaders, each with all entries that were committed before its term", r.Judged)
+	return fmt.Sprintf("%s%s with all entries that were committed before its term", phrase.Count(r.Judged, "leader"), phrase.Agree(r.Judged, "", ", each"))
 }
 
 func holdsCommitted(r *check.Result, l leadership, log *nodeLog, committed []commitTerm) {

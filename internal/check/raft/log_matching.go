@@ -2,8 +2,8 @@ package raft
 
 import (
 	"context"
-	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -20,7 +20,7 @@ func logMatching(_ context.Context, r *check.Result) string {
 	for _, node := range r.Run.Nodes {
 		m.node(node)
 	}
-	return fmt.Sprintf("%d entries compared; those with the same index and term are equal", r.Judged)
+	return phrase.Count(r.Judged, "entry") + " compared; those with the same index and term are equal"
 }
 
 // logMatcher compares the logs of all nodes.

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -33,7 +34,8 @@ func membership(_ context.Context, r *check.Result) string {
 		oneChangeAtATime(r, r.Run.EventsOf(node))
 	}
 	elections, commits := judgeMajorities(r, committed)
-	return fmt.Sprintf("%d configurations committed in valid steps; %d elections and %d commits by their majorities", len(committed), elections, commits)
+	return fmt.Sprintf("%s committed in valid steps; %s and %s by their majorities",
+		phrase.Count(len(committed), "configuration"), phrase.Count(elections, "election"), phrase.Count(commits, "commit"))
 }
 
 // committedConfigurations returns the committed configurations, ordered by index. If two are committed at once, a node reports only the

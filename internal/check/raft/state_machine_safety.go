@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -26,7 +27,8 @@ func stateMachineSafety(_ context.Context, r *check.Result) string {
 			s.process(p)
 		}
 	}
-	return fmt.Sprintf("%d entries, each the same wherever it was committed or applied", len(s.committed))
+	return fmt.Sprintf("%s, %s same wherever it was committed or applied",
+		phrase.Count(len(s.committed), "entry"), phrase.Agree(len(s.committed), "the", "each the"))
 }
 
 type safety struct {

@@ -2,8 +2,8 @@ package raft
 
 import (
 	"context"
-	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -26,7 +26,7 @@ func termMonotonic(_ context.Context, r *check.Result) string {
 			neverDecreases(r, node, samples, "raft_term")
 		}
 	}
-	return fmt.Sprintf("no term decreased in %d observations", r.Judged)
+	return "no term decreased in " + phrase.Count(r.Judged, "observation")
 }
 
 // termsIncrease judges one process. durable is the highest term on disk before the process started. The result is the highest term on

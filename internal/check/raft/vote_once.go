@@ -3,8 +3,8 @@ package raft
 import (
 	"cmp"
 	"context"
-	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -38,5 +38,5 @@ func voteOnce(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d votes, at most one candidate for each node and term", r.Judged)
+	return phrase.Count(r.Judged, "vote") + ", at most one candidate for each node and term"
 }

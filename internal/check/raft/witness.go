@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/chaos/witness"
 )
@@ -21,7 +22,7 @@ func wireRules(_ context.Context, r *check.Result) string {
 	}
 	for _, rule := range witness.Rules() {
 		if n := report.Violations[rule]; n > 0 {
-			r.Note(fmt.Sprintf("%s: broken by %d messages in total", rule, n))
+			r.Note(fmt.Sprintf("%s: broken by %s in total", rule, phrase.Count(n, "message")))
 		}
 	}
 	excluded := uint64(0)
@@ -31,8 +32,8 @@ func wireRules(_ context.Context, r *check.Result) string {
 			r.Judged += int(n + l.Replies[method])
 		}
 	}
-	return fmt.Sprintf("%d messages break no rule, and %d entries that were sent again are equal; %d seconds of heartbeats were not judged, because the proxy got no processor time",
-		r.Judged, report.Compared, excluded)
+	return fmt.Sprintf("%s %s no rule, and %s that %s equal; %s of heartbeats %s not judged, because the proxy got no processor time",
+		phrase.Count(r.Judged, "message"), phrase.Agree(r.Judged, "breaks", "break"), phrase.Count(report.Compared, "entry"), phrase.Agree(report.Compared, "was sent again is", "were sent again are"), phrase.Count(excluded, "second"), phrase.Agree(excluded, "was", "were"))
 }
 
 func describeMessage(s *witness.Sighting) string {

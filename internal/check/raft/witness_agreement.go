@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -45,5 +46,6 @@ func witnessAgreement(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d votes and leaders on the wire are in the nodes' events", r.Judged)
+	return fmt.Sprintf("%d %s in the nodes' events",
+		r.Judged, phrase.Agree(r.Judged, "vote or leader on the wire is", "votes and leaders on the wire are"))
 }

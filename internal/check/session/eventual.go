@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
 	"whitewater/internal/check/ledger"
@@ -63,7 +64,7 @@ func values(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d reads showed only written values", r.Judged)
+	return phrase.Count(r.Judged, "read") + " showed only written values"
 }
 
 // ending is what the final reads show of one key.
@@ -143,7 +144,7 @@ func convergence(_ context.Context, r *check.Result) string {
 			r.Judged++
 		}
 	}
-	return fmt.Sprintf("all replicas agree on %d keys", r.Judged)
+	return "all replicas agree on " + phrase.Count(r.Judged, "key")
 }
 
 // durability calls a write lost only if every replica still lacks it after the time that the system may take.
@@ -182,5 +183,6 @@ func durability(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%d acknowledged writes are in the final state, or were replaced", r.Judged)
+	return fmt.Sprintf("%s %s in the final state, or %s replaced",
+		phrase.Count(r.Judged, "acknowledged write"), phrase.Agree(r.Judged, "is", "are"), phrase.Agree(r.Judged, "was", "were"))
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
@@ -91,7 +92,7 @@ func sequential(_ context.Context, r *check.Result) string {
 		o.linkAppends(keys[name], longest[name])
 	}
 	o.report(r)
-	return fmt.Sprintf("%d reads contradict no order of the sessions", r.Judged)
+	return fmt.Sprintf("%s %s no order of the sessions", phrase.Count(r.Judged, "read"), phrase.Agree(r.Judged, "contradicts", "contradict"))
 }
 
 // longer returns the longer of two reads of an append-only key. The shorter must be its beginning.
@@ -142,7 +143,7 @@ func (o *order) report(r *check.Result) {
 			}
 		}
 	}
-	r.Fail(latest.Ended(), check.LastNode(*latest), "%s fits into no order with %d other operations", describe(latest), len(ops)-1)
+	r.Fail(latest.Ended(), check.LastNode(*latest), "%s fits into no order with %s", describe(latest), phrase.Count(len(ops)-1, "other operation"))
 	r.Name(*latest)
 	r.Note("each of these must come before the next, and the last before the first:")
 	for _, op := range ops {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -58,7 +59,8 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 		r.LoseAs(kind, "", add, seen, "%s acknowledged the element %s, but in the end it is missing at %s", check.LastNode(add), add.Input, strings.Join(nodes, ", "))
 	}
-	return fmt.Sprintf("each of %d nodes has all of %d acknowledged elements", len(s.finals), r.Judged)
+	nodes := phrase.Agree(len(s.finals), "", "each of ") + phrase.Count(len(s.finals), "node")
+	return fmt.Sprintf("%s has all of %s", nodes, phrase.Count(r.Judged, "acknowledged element"))
 }
 
 func (s *run) add(op *load.Operation) {

@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"slices"
+
+	"whitewater/internal/base/phrase"
 )
 
 // Guarantee says whose writes a transaction must see. It is weaker than the models, which also order the transactions that it need not see.
@@ -304,7 +306,8 @@ func (s *sight) contradiction() *Anomaly {
 	found.Text = fmt.Sprintf("%s But %s precedes %s.", found.Premises[0], s.who(cycle[0].to), s.who(cycle[0].from))
 	found.Premises = found.Premises[1:]
 	if len(cycle) > shownPremises {
-		found.Premises = append(found.Premises, fmt.Sprintf("%d more such steps lead to %s.", len(cycle)-shownPremises, s.who(cycle[0].from)))
+		found.Premises = append(found.Premises, fmt.Sprintf("%s %s to %s.",
+			phrase.Count(len(cycle)-shownPremises, "more such step"), phrase.Agree(len(cycle)-shownPremises, "leads", "lead"), s.who(cycle[0].from)))
 	}
 	return found
 }

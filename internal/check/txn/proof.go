@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/phrase"
 )
 
 // Limits on the proof of a cycle with inferred edges.
@@ -113,7 +115,8 @@ func (p *proof) trace(i int, shown bool) {
 		steps, p.named = append(steps, p.explainEdge(e).Text), append(p.named, e.to)
 	}
 	if more := len(path) - shownSteps; more > 0 {
-		steps = append(steps, fmt.Sprintf("%d more such steps lead to %s.", more, p.who(path[len(path)-1].to)))
+		steps = append(steps, fmt.Sprintf("%s %s to %s.",
+			phrase.Count(more, "more such step"), phrase.Agree(more, "leads", "lead"), p.who(path[len(path)-1].to)))
 	}
 	p.reasons[i] = fmt.Sprintf("In key %s, the %d of %s comes before the %d of %s, because %s: %s", p.names[p.ops[v.op].key],
 		p.ops[v.op].value, p.who(v.txn), p.ops[w.op].value, p.who(w.txn), because, strings.Join(steps, " "))

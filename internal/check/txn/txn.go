@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 )
 
@@ -175,7 +176,8 @@ func (a *analysis) result(promised []definition) Result {
 	case a.reads == r.Foreign:
 		r.Verdict, r.Summary = check.Unknown, "not observed: a committed transaction that reads what the history writes"
 	default:
-		r.Verdict, r.Summary = check.Pass, fmt.Sprintf("%d committed transactions show nothing that %s forbids; %s", r.Committed, cmp.Or(a.Title, join(a.Models)), left)
+		r.Verdict, r.Summary = check.Pass, fmt.Sprintf("%s %s nothing that %s forbids; %s",
+			phrase.Count(r.Committed, "committed transaction"), phrase.Agree(r.Committed, "shows", "show"), cmp.Or(a.Title, join(a.Models)), left)
 	}
 	if r.Foreign > 0 {
 		r.Summary += fmt.Sprintf("; reads not fully judged because no transaction wrote their value: %d", r.Foreign)

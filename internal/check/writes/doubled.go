@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
 )
@@ -35,7 +36,8 @@ func (r Run) doubled() outcome {
 		}
 	}
 	slices.SortStableFunc(o.cases, func(a, b Case) int { return cmp.Compare(a.When, b.When) })
-	o.passed = fmt.Sprintf("%d inserts for requests of clients were each committed once", compared)
+	o.passed = fmt.Sprintf("%s for %s committed once",
+		phrase.Count(compared, "insert"), phrase.Agree(compared, "a request of a client was", "requests of clients were each"))
 	return o
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
 	"whitewater/pkg/harness/record"
@@ -32,10 +33,11 @@ func (r Run) lost() outcome {
 			unexplained++
 		}
 	}
-	o.passed = fmt.Sprintf("%d resources that clients had read are still there after the faults", kept)
+	o.passed = fmt.Sprintf("%s that clients had read %s still there after the faults", phrase.Count(kept, "resource"), phrase.Agree(kept, "is", "are"))
 	if unexplained > 0 {
 		o.observed = check.Observed{}
-		o.lacking = fmt.Sprintf("%d resources that clients had read are gone, but they may have expired: no other was seen to last as long", unexplained)
+		o.lacking = fmt.Sprintf("%s that clients had read %s gone, but %s may have expired: no other was seen to last as long",
+			phrase.Count(unexplained, "resource"), phrase.Agree(unexplained, "is", "are"), phrase.Agree(unexplained, "it", "they"))
 	}
 	return o
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
@@ -69,7 +70,8 @@ func checkShards(dir string, jobs int) error {
 			return shell.Usage("the hunt in %s did not run on Slurm: continue it without --on slurm, or choose a new folder", dir)
 		}
 		if f.Manifest.Shards != jobs {
-			return shell.Usage("the hunt in %s has %d shards: continue it with --jobs %[2]d, or choose a new folder", dir, f.Manifest.Shards)
+			return shell.Usage("the hunt in %s has %s: continue it with --jobs %d, or choose a new folder",
+				dir, phrase.Count(f.Manifest.Shards, "shard"), f.Manifest.Shards)
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check/counter"
 	"whitewater/internal/command/jepsen/edn"
 )
@@ -42,5 +43,5 @@ func (c *counters) judge(_ context.Context, v *verdict) {
 	if r.Reads == 0 {
 		v.idle("no read succeeded")
 	}
-	v.pass("%d reads are within their bounds", r.Reads)
+	v.pass("%s %s bounds", phrase.Count(r.Reads, "read"), phrase.Agree(r.Reads, "is within its", "are within their"))
 }

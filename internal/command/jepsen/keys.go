@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/command/jepsen/edn"
 )
@@ -42,7 +43,7 @@ func (m *independent) judge(ctx context.Context, v *verdict) {
 	v.scope = ""
 	for _, worst := range []check.Verdict{check.Fail, check.Unknown, check.Pass, check.NotObserved} {
 		if count[worst] > 0 {
-			v.Verdict, v.Summary = worst, fmt.Sprintf("%s (%s: %d of %d keys)", first[worst], worst, count[worst], len(m.models))
+			v.Verdict, v.Summary = worst, fmt.Sprintf("%s (%s: %d of %s)", first[worst], worst, count[worst], phrase.Count(len(m.models), "key"))
 			break
 		}
 	}

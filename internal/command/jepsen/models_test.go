@@ -17,10 +17,10 @@ func TestJudge_FurtherModels(t *testing.T) {
 		Options
 		history, want string
 	}{
-		{total, two + "1 do dequeue 2; 1 do drain [1 2]", "pass: all 2 acknowledged messages were delivered, with 1 duplicates"},
+		{total, two + "1 do dequeue 2; 1 do drain [1 2]", "pass: all 2 acknowledged messages were delivered, with 1 duplicate"},
 		{total, two + "1 do drain [2]", "fail: 1 was never delivered"},
 		{total, two + "1 do dequeue 2; 1 invoke dequeue nil; 1 fail dequeue nil :error :empty", "fail: 1 was never"},
-		{total, two + "1 do dequeue 2", "unknown: 1 acknowledged messages may still be"},
+		{total, two + "1 do dequeue 2", "unknown: 1 acknowledged message may still be"},
 		{total, two + "1 do drain [1 2]; 0 do enqueue 3", "unknown"},
 		{total, two + "2 invoke dequeue nil; 1 do drain [2]", "1 more may have gone"},
 		{total, two + "0 do enqueue 3; 2 invoke dequeue nil; 1 do drain [2]", "can have taken only 1"},

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check/queue"
 	"whitewater/internal/command/jepsen/edn"
 	"whitewater/pkg/harness/load"
@@ -138,28 +139,32 @@ func (q *queues) judge(_ context.Context, v *verdict) {
 	case delivered == 0:
 		v.idle("no message was delivered")
 	case !q.total:
-		v.pass("each of %d messages was delivered once, after it was enqueued", delivered)
+		v.pass("each of %s was delivered once, after it was enqueued", phrase.Count(delivered, "message"))
 	case len(r.Missing) > 0:
-		v.pass("%d acknowledged messages were delivered, with %d duplicates; %d more may have gone to dequeues of unknown outcome",
-			r.Acknowledged-len(r.Missing), len(r.Duplicated), len(r.Missing))
+		v.pass("%s %s delivered, with %s; %d more may have gone to dequeues of unknown outcome",
+			phrase.Count(r.Acknowledged-len(r.Missing), "acknowledged message"), phrase.Agree(r.Acknowledged-len(r.Missing), "was", "were"), phrase.Count(len(r.Duplicated), "duplicate"), len(r.Missing))
 	}
-	v.pass("all %d acknowledged messages were delivered, with %d duplicates", r.Acknowledged, len(r.Duplicated))
+	v.pass("all %s %s delivered, with %s",
+		phrase.Count(r.Acknowledged, "acknowledged message"), phrase.Agree(r.Acknowledged, "was", "were"), phrase.Count(len(r.Duplicated), "duplicate"))
 }
 
 func (q *queues) judgeMissing(v *verdict, r queue.Result) {
 	lost := slices.DeleteFunc(slices.Clone(r.Missing), func(op *load.Operation) bool { return q.emptied == 0 || op.Return >= q.since })
 	switch {
 	case len(r.Missing) > 0 && q.crashed != 0:
-		v.unknown("%d acknowledged messages were not delivered, but the drain in line %d may have taken them", len(r.Missing), q.crashed)
+		v.unknown("%s %s not delivered, but the drain in line %d may have taken %s",
+			phrase.Count(len(r.Missing), "acknowledged message"), phrase.Agree(len(r.Missing), "was", "were"), q.crashed, phrase.Agree(len(r.Missing), "it", "them"))
 	case len(lost) > r.Blind:
 		excuse := ""
 		if r.Blind > 0 {
 			excuse = ", and dequeues of unknown outcome can have taken only " + strconv.Itoa(r.Blind)
 		}
 		for _, op := range lost {
-			v.fail([]int{q.moves[op.ID].index, q.emptied - 1}, "%s was never delivered (%d of %d acknowledged messages are missing%s)", q.text(op), len(lost), r.Acknowledged, excuse)
+			v.fail([]int{q.moves[op.ID].index, q.emptied - 1}, "%s was never delivered (%d of %s %s missing%s)",
+				q.text(op), len(lost), phrase.Count(r.Acknowledged, "acknowledged message"), phrase.Agree(len(lost), "is", "are"), excuse)
 		}
 	case len(lost) < len(r.Missing):
-		v.unknown("%d acknowledged messages may still be in the queue: end the history with a drain, or use --model queue", len(r.Missing)-len(lost))
+		v.unknown("%s may still be in the queue: end the history with a drain, or use --model queue",
+			phrase.Count(len(r.Missing)-len(lost), "acknowledged message"))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/command/jepsen/edn"
 )
 
@@ -42,5 +43,5 @@ func (m *sequences) judge(_ context.Context, v *verdict) {
 	if m.found == 0 {
 		v.idle("no read found anything")
 	}
-	v.pass("%d reads found the parts of their keys without a gap", m.found)
+	v.pass("%s found the parts of %s without a gap", phrase.Count(m.found, "read"), phrase.Agree(m.found, "its key", "their keys"))
 }

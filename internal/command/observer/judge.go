@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/evidence/observe"
@@ -47,7 +48,8 @@ func coverage(seen *observation) []check.Finding {
 		if n.err != nil {
 			gap("%s did not answer at %s (%s): start it, or correct the address", n.name, n.url, cause(n.err.Error()))
 		} else if len(failed) > 0 {
-			gap("%s did not answer %d of %d scrapes, first at %s (%s)", n.name, len(failed), len(samples), seen.run.Offset(failed[0].Mono), cause(failed[0].Err))
+			gap("%s did not answer %d of %s, first at %s (%s)",
+				n.name, len(failed), phrase.Count(len(samples), "scrape"), seen.run.Offset(failed[0].Mono), cause(failed[0].Err))
 		}
 	}
 	for _, member := range seen.members {
@@ -88,7 +90,7 @@ func progress(seen *observation, f check.Finding) check.Finding {
 	leader := seen.leader()
 	switch {
 	case seen.writes.lastErr != nil:
-		return finding(f.Check, check.Unknown, "after %d acknowledged writes, %v", seen.writes.acknowledged, seen.writes.lastErr)
+		return finding(f.Check, check.Unknown, "after %s, %v", phrase.Count(seen.writes.acknowledged, "acknowledged write"), seen.writes.lastErr)
 	case leader == "":
 		return finding(f.Check, check.Unknown, "the commit index is %.0f, and cannot advance without a leader", after)
 	case overdueIndex(seen, leader) > after:

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -45,14 +47,14 @@ func (r *run) testCommand(c runfolder.Command) Row {
 			row.Advice = "it runs during faults, so it must exit with 0 if a node merely does not answer"
 		}
 	case c.Suite && c.Kind.Drives() && len(own) > 0:
-		row.Seen = fmt.Sprintf("%d of %d runs passed; it may fail during faults", ends[runfolder.Succeeded], len(own))
+		row.Seen = fmt.Sprintf("%d of %s passed; it may fail during faults", ends[runfolder.Succeeded], phrase.Count(len(own), "run"))
 	case ends[runfolder.Succeeded] > 0:
-		row.Seen = fmt.Sprintf("%d of %d starts succeeded", ends[runfolder.Succeeded], len(own))
+		row.Seen = fmt.Sprintf("%d of %s succeeded", ends[runfolder.Succeeded], phrase.Count(len(own), "start"))
 		if ends[runfolder.Killed] > 0 {
 			row.Seen += "; the others were killed at the end"
 		}
 		if at := slices.IndexFunc(own, func(x runfolder.Execution) bool { return x.Seen.HasFailed() }); at >= 0 {
-			row.Seen += "; the first failure: " + own[at].Said
+			row.Seen += "; the first failure: " + crash.WithCause(own[at].Last, own[at].Said)
 		}
 	case len(own) > 0:
 		row.Result, row.Seen = Untried, "it ran until it was killed at the end"

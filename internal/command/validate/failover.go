@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -133,7 +134,8 @@ func (r *run) healthy() Table {
 	if len(r.sys.Healthy) == 0 {
 		return nil
 	}
-	row := Row{Name: "healthy", Result: Works, Seen: fmt.Sprintf("its calls succeeded %d times, before faults and after them", len(r.course.Healthy))}
+	row := Row{Name: "healthy", Result: Works, Seen: fmt.Sprintf("its calls succeeded %s, before faults and after them",
+		phrase.Count(len(r.course.Healthy), "time"))}
 	if late := r.take(func(f check.Finding) bool { return f.Check == plan.FindHealthy }); late != "" {
 		row.Result, row.Seen, row.Advice = Fails, late, "correct `healthy`, or raise `recovery`"
 	} else if len(r.course.Healthy) == 0 {

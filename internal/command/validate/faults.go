@@ -47,7 +47,7 @@ func (r *run) traffic() Row {
 	case r.course.Served && r.failure(stepHealed) != "":
 		row.Seen = "after the cut was healed: " + r.failure(stepHealed)
 	default:
-		row.Result, row.Seen = Works, fmt.Sprintf("traffic between nodes passes the harness; cutting one off hit it %.0f times", hits)
+		row.Result, row.Seen = Works, "traffic between nodes passes the harness; cutting one off hit it "+phrase.Count(int(hits), "time")
 	}
 	return row
 }
@@ -76,7 +76,8 @@ func (r *run) silence(name, state string, from, to int64) Row {
 	switch asked, answered := r.answers(from, to); {
 	case answered > 0:
 		return Row{
-			Name: name, Result: Fails, Seen: fmt.Sprintf("%d requests were answered while all nodes were %s", answered, state),
+			Name: name, Result: Fails, Seen: fmt.Sprintf("%s %s answered while all nodes were %s",
+				phrase.Count(answered, "request"), phrase.Agree(answered, "was", "were"), state),
 			Advice: "`client: url` must lead to a process that `command` starts",
 		}
 	case !r.sys.Has(system.Clients):
@@ -84,7 +85,7 @@ func (r *run) silence(name, state string, from, to int64) Row {
 	case asked == 0 || !r.course.Served:
 		return Row{Name: name, Result: Unknown, Seen: "only a working client can show it"}
 	default:
-		return Row{Name: name, Result: Works, Seen: fmt.Sprintf("none of %d requests was answered while all nodes were %s", asked, state)}
+		return Row{Name: name, Result: Works, Seen: fmt.Sprintf("none of %s was answered while all nodes were %s", phrase.Count(asked, "request"), state)}
 	}
 }
 

@@ -105,8 +105,8 @@ func TestRead_FindsEachMistakeAndOnlyThat(t *testing.T) {
 		{"status: term", "stayed 2", func(r *run) { r.eachNode(func(_ int, n *runfolder.Node) { n.Term = 2 }) }},
 		{"status: commit", "stayed 1", func(r *run) { r.eachNode(func(_ int, n *runfolder.Node) { n.Commit = 1 }) }},
 		{"partition", "hit no traffic", func(r *run) { r.course.Faults[0].Effect["hits"] = 0 }},
-		{"pause", "1 requests were answered", func(r *run) { r.put(20, load.OK) }},
-		{"kill", "1 requests were answered", func(r *run) { r.put(40, load.OK) }},
+		{"pause", "1 request was answered", func(r *run) { r.put(20, load.OK) }},
+		{"kill", "1 request was answered", func(r *run) { r.put(40, load.OK) }},
 		{"restart", "a write is lost", func(r *run) {
 			r.findings = []check.Finding{{Verdict: check.Fail, Summary: "a write is lost", When: second, Seen: 45 * second, Operations: []int{1}}}
 		}},

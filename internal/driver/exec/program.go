@@ -7,11 +7,13 @@ import (
 	"io"
 	"os/exec"
 	"runtime"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
 
 	"whitewater/internal/driver"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/network/route"
 )
 
@@ -120,7 +122,7 @@ func (p *program) awaitReady(ctx context.Context) error {
 
 // endedEarly returns an error with the reason why the program has ended.
 func (p *program) endedEarly() error {
-	return fmt.Errorf("the client program ended (%s): %s", p.how, p.stderr.lastLine())
+	return fmt.Errorf("the client program ended (%s): %s", p.how, p.stderr.cause())
 }
 
 // ask writes a line to the program and returns the line that it answers. If ctx ends first, the program is late.
@@ -201,10 +203,10 @@ func (t *tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// lastLine returns the last line that is not empty.
-func (t *tail) lastLine() string {
+// cause returns the last message, without the stack below it.
+func (t *tail) cause() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	text := bytes.TrimSpace(t.text)
-	return string(text[bytes.LastIndexByte(text, '\n')+1:])
+	lines := strings.Split(strings.TrimSpace(string(t.text)), "\n")
+	return crash.WithCause(lines, crash.LastMessage(lines))
 }

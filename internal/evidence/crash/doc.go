@@ -6,5 +6,6 @@
 // [Reports] defines which of them are crashes, for exits and for [Alarms] alike.
 // [LastBug] finds the exceptions that are crashes too, and [IsFailedCall] the panics that only pass on an error.
 // [CauseLine] chooses the line to quote of a program that has failed, also if it has not crashed.
+// Known findings depend on that choice. If the line is only a hint, [WithCause] adds its error.
 // [Place] tells at which line of the source it happened.
 package crash

@@ -97,10 +97,9 @@ func topOfStack(lines []string) int {
 // continuesError reports whether a line may belong to an error that began above it.
 func continuesError(lines []string, i int) bool {
 	line := lines[i]
-	isIndented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
 	isGoFunction := i+1 < len(lines) && goPlace.MatchString(lines[i+1])
 	isFiller := line == "" || line == "}" || line == "Caused by:" || goRunStatus.MatchString(line)
-	return isIndented || isGoFunction || isFiller || stackLine.MatchString(line)
+	return hasIndent(line) || isGoFunction || isFiller || stackLine.MatchString(line)
 }
 
 // endsWithStack tells a stack from other indented lines, such as a list.

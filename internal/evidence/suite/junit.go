@@ -14,6 +14,7 @@ import (
 	"github.com/joshdk/go-junit"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/evidence/crash"
 )
 
 // The limits of a report. The library copies the content of an element once for each element around it, and recurses without a limit.
@@ -226,10 +227,15 @@ func whyNotCollected(cause junit.Error) string {
 	if cause.Message != "collection failure" {
 		return ""
 	}
-	for _, line := range slices.Backward(withoutColours(cause.Body)) {
+	var marked []string
+	for _, line := range withoutColours(cause.Body) {
 		if text, isError := strings.CutPrefix(line, "E "); isError {
-			return "after " + phrase.Cut(strings.TrimSpace(text), longestMessage)
+			marked = append(marked, strings.TrimPrefix(text, "  ")) // further indentation belongs to the message
 		}
 	}
-	return ""
+	if len(marked) == 0 {
+		return ""
+	}
+	last := strings.TrimSpace(marked[len(marked)-1])
+	return "after " + phrase.Cut(crash.WithCause(marked, last), longestMessage)
 }

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/trial/known"
 )
@@ -14,7 +15,14 @@ type Patterns []*regexp.Regexp
 
 // Match reports whether a pattern matches one of the texts about a failure.
 func (p Patterns) Match(texts ...string) bool {
-	return slices.ContainsFunc(p, func(known *regexp.Regexp) bool { return slices.ContainsFunc(texts, known.MatchString) })
+	for _, pattern := range p {
+		for _, text := range texts {
+			if pattern.MatchString(text) || pattern.MatchString(phrase.AsFormerly(text)) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Lists reports whether the user has listed a failure.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 )
 
@@ -36,7 +37,7 @@ func (m Manifest) Difference(n Manifest) string {
 	case m.Seed != n.Seed:
 		return fmt.Sprintf("the seeds are %d and %d", m.Seed, n.Seed)
 	case m.Shards != n.Shards:
-		return fmt.Sprintf("they have %d and %d shards", m.Shards, n.Shards)
+		return fmt.Sprintf("they have %d and %s", m.Shards, phrase.Count(n.Shards, "shard"))
 	}
 	return ""
 }

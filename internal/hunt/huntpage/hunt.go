@@ -95,7 +95,7 @@ func (h *Hunt) exampleOf(g huntfolder.Group) *example {
 		e.Title = notShrunk
 	}
 	if best.Tried > 1 {
-		e.Size += fmt.Sprintf("; fails in %d of %d runs", best.Failed, best.Tried)
+		e.Size += fmt.Sprintf("; fails in %d of %s", best.Failed, phrase.Count(best.Tried, "run"))
 	}
 	if best.Otherwise > 0 {
 		e.Size += fmt.Sprintf(", and in %d more with another cause", best.Otherwise)
@@ -169,7 +169,7 @@ func lineOfAtMost(text string, most int) string {
 
 // count is [phrase.Count] with grouped digits.
 func count(n int, noun string) string {
-	return digits(n) + strings.TrimPrefix(phrase.Count(n, noun), strconv.Itoa(n))
+	return digits(n) + " " + phrase.Noun(n, noun)
 }
 
 // digits groups the digits of a count by three.

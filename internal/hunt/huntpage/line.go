@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
@@ -213,10 +214,11 @@ func searchText(p hunt.Progress) string {
 		text += fmt.Sprintf(", and %s with a known one", count(p.Known, "run"))
 	}
 	if p.ListedLeft > 0 {
-		return text + fmt.Sprintf("; %d of the checklist's %d faults tried, the rest in about %s", p.Listed-p.ListedLeft, p.Listed, roughly(p.ListedRest))
+		return text + fmt.Sprintf("; %d of the checklist's %s tried, the rest in about %s",
+			p.Listed-p.ListedLeft, phrase.Count(p.Listed, "fault"), roughly(p.ListedRest))
 	}
 	if p.Aims > 0 {
-		text += fmt.Sprintf("; %d of %d faults at requests tried", p.Tried, p.Aims)
+		text += fmt.Sprintf("; %d of %s at requests tried", p.Tried, phrase.Count(p.Aims, "fault"))
 	}
 	if p.Rest > 0 && p.Left > 0 {
 		text += fmt.Sprintf(", the rest in about %s", roughly(p.Rest))

@@ -3,6 +3,7 @@ package huntpage
 import (
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/runfolder"
 )
 
@@ -20,7 +21,8 @@ func describeSelection(s runfolder.Selection) string {
 			others = append(others, t.Name)
 		}
 	}
-	text := fmt.Sprintf("%d of %s run alone, so a fault meets only a test that reaches it", len(s.Tests)-len(others), count(len(s.Tests), "test"))
+	text := fmt.Sprintf("%d of %s %s alone, so a fault meets only a test that reaches it",
+		len(s.Tests)-len(others), count(len(s.Tests), "test"), phrase.Agree(len(s.Tests)-len(others), "runs", "run"))
 	if len(others) > 0 {
 		text += "; these need the whole suite, which is slower: " + line(firstFew(others))
 	}

@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/shell"
 )
 
@@ -70,8 +71,9 @@ func Submit(a Array) (*Job, error) {
 	output, err := call(a.script(dir), "sbatch", append(a.memoryFlags(cpus), "--parsable", fmt.Sprintf("--array=1-%d", a.Tasks), "--cpus-per-task="+cpus,
 		"--output="+log, "--error="+log, "--open-mode=append")...)
 	if err != nil {
-		return nil, fmt.Errorf("%w: the job asks for %d tasks, each with %s processors for %d minutes: change --jobs or --for, or set "+
-			"SBATCH_PARTITION, SBATCH_ACCOUNT, SBATCH_CPUS_PER_TASK or SBATCH_MEM_PER_NODE", err, a.Tasks, cpus, a.minutes())
+		return nil, fmt.Errorf("%w: the job asks for %s, each with %s processors for %s: change --jobs or --for, or set "+
+			"SBATCH_PARTITION, SBATCH_ACCOUNT, SBATCH_CPUS_PER_TASK or SBATCH_MEM_PER_NODE",
+			err, phrase.Count(a.Tasks, "task"), cpus, phrase.Count(a.minutes(), "minute"))
 	}
 	output = strings.TrimSpace(output)
 	id, cluster, _ := strings.Cut(output[strings.LastIndexByte(output, '\n')+1:], ";") // a site's wrapper may print lines before it

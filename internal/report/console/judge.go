@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/phrase"
 )
 
 // judge sets the headline, the tone and the problems. Nodes that were removed from the cluster and do not run are left out.
@@ -23,12 +25,14 @@ func (s *State) judge() {
 		}
 	}
 	switch {
+	case leader != "" && len(s.Problems) == 0 && len(voters) == 1:
+		s.Tone, s.Headline = Good, leader+" leads, and is the only voter."
 	case leader != "" && len(s.Problems) == 0:
 		s.Tone, s.Headline = Good, fmt.Sprintf("%s leads, and all %d nodes work.", leader, len(voters))
 	case leader != "":
 		s.Tone, s.Headline = Degraded, fmt.Sprintf("%s, but %s leads and clients can write.", firstClause(s.Problems[0].Text), leader)
 	case len(working) < need:
-		s.Tone, s.Headline = Bad, fmt.Sprintf("Clients cannot write: %d of %d nodes must work, and %s.", need, len(voters), only(working))
+		s.Tone, s.Headline = Bad, fmt.Sprintf("Clients cannot write: %d of %s must work, and %s.", need, phrase.Count(len(voters), "node"), only(working))
 	case !s.canElect(working, need):
 		s.Tone, s.Headline = Bad, "Clients cannot write: no node reaches a majority, so none can lead."
 	case s.claimant() != "":

@@ -22,7 +22,7 @@ func results() []runfolder.Result {
 	started := time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC)
 	second := int64(time.Second)
 	return []runfolder.Result{
-		{Scenario: "steady", Verdict: check.Pass, Summary: "get 150; 1 elections", Seed: 7, Again: "bin/harness run steady --seed 7", Folder: "runs/x/steady", Started: started, Seconds: 4.25},
+		{Scenario: "steady", Verdict: check.Pass, Summary: "get 150; 1 election", Seed: 7, Again: "bin/harness run steady --seed 7", Folder: "runs/x/steady", Started: started, Seconds: 4.25},
 		{
 			Scenario: "leader-kill", Verdict: check.Fail, Listed: true, Summary: "durability: <lost> & \x00\x1b[31mgone\uFFFE", Seed: 7, Again: "bin/harness run leader-kill --seed 7", Folder: "runs/x/leader-kill", Seconds: 6, Start: 10 * second,
 			Findings: []check.Finding{

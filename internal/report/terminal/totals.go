@@ -37,7 +37,7 @@ func Totals(results []runfolder.Result) (totals []Total) {
 	}
 	if measured > 0 {
 		totals = append(totals,
-			Total{"commits", fmt.Sprintf("%d entries in %s", committed, phrase.Count(measured, "scenario"))},
+			Total{"commits", fmt.Sprintf("%s in %s", phrase.Count(committed, "entry"), phrase.Count(measured, "scenario"))},
 			Total{"elections", fmt.Sprintf("%d won", elections)},
 		)
 	}

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
@@ -56,7 +57,7 @@ func (r *reader) logs(failed *Check) {
 		case err != nil:
 			r.run.missing("The log %s is incomplete: %v.", file, err)
 		case left > 0:
-			r.run.missing("%d lines of %s are left out.", left, file)
+			r.run.missing("%s of %s %s left out.", phrase.Count(left, "line"), file, phrase.Agree(left, "is", "are"))
 		}
 		r.run.Logs = append(r.run.Logs, lines...)
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/chaos/event"
 )
@@ -46,7 +47,8 @@ func (r *reader) messages() {
 		r.run.missing("The messages between the nodes are incomplete: %v.", err)
 	}
 	if w.lost > 0 {
-		r.run.missing("%s between the nodes are missing, because the harness was too busy to record them.", count(w.lost, "message"))
+		r.run.missing("%s between the nodes %s missing, because the harness was too busy to record %s.",
+			phrase.Count(w.lost, "message"), phrase.Agree(w.lost, "is", "are"), phrase.Agree(w.lost, "it", "them"))
 	}
 	if w.paused {
 		r.run.missing("Messages between the nodes are missing, because under heavy load the harness records them only part of the time. A lower rate of the load avoids this.")

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 	"whitewater/internal/runfolder"
@@ -111,7 +112,7 @@ func (c *Composer) announcePass(what string, failures int, limit time.Duration) 
 }
 
 func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bool) error {
-	said := fmt.Sprintf("%s (%s)", cmp.Or(last.Said, "no output"), last.How)
+	said := fmt.Sprintf("%s (%s)", cmp.Or(crash.WithCause(last.Last, last.Said), "no output"), last.How)
 	output := fmt.Sprintf("its output is in %sstdout.log and stderr.log", c.o.Dir.Path(last.Logs))
 	if len(last.Seen.Unread) > 0 {
 		output += "; " + suite.DescribeUnread(last.Seen.Unread[0])

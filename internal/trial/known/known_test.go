@@ -107,3 +107,13 @@ func TestList_AcceptsEachPartByItself(t *testing.T) {
 		t.Errorf("an entry of an earlier release does not match, or has the wrong notes: %q", old.Cautions(both))
 	}
 }
+
+func TestEntry_MatchesWhateverACountIs(t *testing.T) {
+	wordings := []string{"metrics: too high (during hold of # links)", "metrics: too high (during hold of # link)"}
+	for i, written := range wordings {
+		seen := []known.Sighting{{Failed: wordings[1-i], Faults: []string{"hold"}}}
+		if !(known.List{{Fault: "hold", Failed: written}}).Covers(seen) {
+			t.Errorf("%q does not match %q", written, seen[0].Failed)
+		}
+	}
+}

@@ -41,8 +41,9 @@ func (e Entry) hasWordsOf(part check.Wording) bool {
 
 func (e Entry) matchesWhole(s Sighting) bool {
 	hasWords := fits(e.Failed, s.Failed) || fits(e.Failed, s.inAnyFolder())
-	hasFormerWords := s.Former != "" && fits(e.Failed, s.Former)
-	return (hasWords || hasFormerWords) && e.HasFault(s.Faults)
+	hasFormerWords := (s.Former != "" && fits(e.Failed, s.Former)) || fits(e.Failed, phrase.AsFormerly(s.inAnyFolder()))
+	differsInPlurals := fits(phrase.WithFormerPlurals(e.Failed), phrase.WithFormerPlurals(s.inAnyFolder()))
+	return (hasWords || hasFormerWords || differsInPlurals) && e.HasFault(s.Faults)
 }
 
 // fits reports whether a pattern matches a whole text.

@@ -37,7 +37,7 @@ func TestKeyless(t *testing.T) {
 		want    Verdict
 		summary string
 	}{
-		{"echo", []load.Operation{answer("n1", load.Echo, "1", "1"), with(answer("n1", load.Echo, "2", ""), load.Unknown)}, "echo", Pass, "1 responses"},
+		{"echo", []load.Operation{answer("n1", load.Echo, "1", "1"), with(answer("n1", load.Echo, "2", ""), load.Unknown)}, "echo", Pass, "1 response contains"},
 		{"another echo", []load.Operation{answer("n1", load.Echo, "1", "1"), answer("n2", load.Echo, "2", "1")}, "echo", Fail, `sent "2" to n2, and the response contains "1"`},
 		{"ids", []load.Operation{answer("n1", load.Generate, "", "1"), answer("n1", load.Generate, "", `"1"`), with(answer("n1", load.Generate, "", ""), load.Unknown), with(answer("n2", load.Generate, "", ""), load.Unknown)}, "unique-ids", Pass, "2 ids"},
 		{"the same id", []load.Operation{answer("n1", load.Generate, "", "7"), answer("n2", load.Generate, "", "7")}, "unique-ids", Fail, "n2 returned the id 7, which n1 had returned"},

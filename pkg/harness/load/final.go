@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/sleep"
 )
 
@@ -88,7 +89,8 @@ func (r *Readers) All(ctx context.Context, reads iter.Seq2[string, Operation]) e
 		return nil
 	}
 	n := len(example.Attempts)
-	err := fmt.Errorf("%d of %d final reads failed, for example that of %s after %d attempts", failed.Load(), total.Load(), example.subject(), n)
+	err := fmt.Errorf("%d of %s failed, for example that of %s after %s",
+		failed.Load(), phrase.Count(total.Load(), "final read"), example.subject(), phrase.Count(n, "attempt"))
 	if n > 0 {
 		err = fmt.Errorf("%w, the last at %s: %s", err, example.Attempts[n-1].Node, example.Attempts[n-1].Err)
 	}

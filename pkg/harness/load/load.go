@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/sleep"
 	"whitewater/pkg/harness/record"
 )
@@ -228,7 +229,7 @@ func (l *Load) Drain(ctx context.Context) error {
 	case <-quiet:
 		return nil
 	case <-ctx.Done():
-		return fmt.Errorf("wait for %d operations in flight: %w", busy, ctx.Err())
+		return fmt.Errorf("wait for %s in flight: %w", phrase.Count(busy, "operation"), ctx.Err())
 	}
 }
 

@@ -94,8 +94,8 @@ func (t *Totals) add(r Report) {
 func (t Totals) String() string {
 	cores := float64(min(runtime.GOMAXPROCS(0), runtime.NumCPU()))
 	seconds := t.Took.Seconds()
-	return fmt.Sprintf("%d seeds in %v: %.1f seeds/s, %.1f cluster-hours per minute, %.0f checked events per second and core; "+
+	return fmt.Sprintf("%s in %v: %.1f seeds/s, %.1f cluster-hours per minute, %.0f checked events per second and core; "+
 		"per simulated second %.1f operations, %.2f faults, %.0f events",
-		t.Seeds, t.Took.Round(time.Millisecond), float64(t.Seeds)/seconds, t.Simulated.Hours()/t.Took.Minutes(), float64(t.Events)/seconds/cores,
+		counted(t.Seeds, "seed"), t.Took.Round(time.Millisecond), float64(t.Seeds)/seconds, t.Simulated.Hours()/t.Took.Minutes(), float64(t.Events)/seconds/cores,
 		float64(t.Counts["operations"])/t.Simulated.Seconds(), float64(t.Counts["faults"])/t.Simulated.Seconds(), float64(t.Events)/t.Simulated.Seconds())
 }

@@ -54,7 +54,9 @@ func draw(all, kept []*moment, nodes []protocol.NodeID) []string {
 		beats = 0
 		d.row(m)
 	}
-	if left := len(all) - len(kept); left > 0 {
+	if left := len(all) - len(kept); left == 1 {
+		d.out = append(d.out, "(1 step is left out: it did not lead to the end, or it is old)")
+	} else if left > 1 {
 		d.out = append(d.out, fmt.Sprintf("(%d steps are left out: they did not lead to the end, or they are old)", left))
 	}
 	return d.out

@@ -32,6 +32,7 @@ func (p Plan) String() string {
 // fewRequests is the largest number of requests that String lists one by one.
 const fewRequests = 8
 
+// counted returns "1 node" or "2 nodes". The simulator may import nothing of the harness, so it cannot use package phrase.
 func counted(n int, what string) string {
 	if n == 1 {
 		return "1 " + what
@@ -60,19 +61,19 @@ func (p Plan) settings() []string {
 	say(p.Disk.Latency != 0, "syncs take up to %v", p.Disk.Latency)
 	share(p.Disk.Stall, "stalled")
 	t := p.Tuning
-	say(t.SnapshotEntries != 0, "a snapshot each %d entries", t.SnapshotEntries)
+	say(t.SnapshotEntries != 0, "entries between snapshots: %d", t.SnapshotEntries)
 	say(t.SnapshotBytes != 0, "a snapshot each %d bytes", t.SnapshotBytes)
-	say(t.SnapshotKeep != 0, "%d entries kept below it", max(0, t.SnapshotKeep))
+	say(t.SnapshotKeep != 0, "entries kept below a snapshot: %d", max(0, t.SnapshotKeep))
 	say(t.ChunkBytes != 0, "chunks of %d bytes", t.ChunkBytes)
 	say(t.SegmentBytes != 0, "segments of %d bytes", t.SegmentBytes)
 	say(t.MaxBatch != 0, "batches of %d", t.MaxBatch)
 	say(t.MaxPendingBytes != 0, "at most %d bytes of proposals", t.MaxPendingBytes)
 	say(t.LogMemoryBytes != 0, "%d bytes of the log in memory", t.LogMemoryBytes)
 	say(t.MinFreeBytes != 0, "%d bytes kept free", t.MinFreeBytes)
-	say(t.MaxInflight != 0, "%d batches in flight", t.MaxInflight)
-	say(t.SnapshotSenders != 0, "%d snapshots sent at once", t.SnapshotSenders)
+	say(t.MaxInflight != 0, "batches in flight: %d", t.MaxInflight)
+	say(t.SnapshotSenders != 0, "snapshots sent at once: %d", t.SnapshotSenders)
 	say(t.ApplyLatency != 0, "applying takes up to %v", t.ApplyLatency)
-	say(t.ApplyBatch != 0, "%d entries applied at once", t.ApplyBatch)
+	say(t.ApplyBatch != 0, "entries applied at once: %d", t.ApplyBatch)
 	say(t.LeaseReads, "reads by lease")
 	say(t.DisablePreVote, "no pre-vote")
 	say(p.Broken, "other nodes keep some links to the healed majority")

@@ -29,7 +29,7 @@ func shrink(run func(Plan) Report, plan Plan, runs int, progress func(string)) (
 			accepted := s.accepted
 			pass.do(s)
 			if s.accepted != accepted {
-				progress(fmt.Sprintf("round %d, %s: %s left, %d runs", round, pass.name, size(s.plan), runs-s.left))
+				progress(fmt.Sprintf("round %d, %s: %s left, %s", round, pass.name, size(s.plan), counted(runs-s.left, "run")))
 			}
 		}
 		if s.left <= 0 || s.accepted == before && s.fine {

@@ -246,16 +246,16 @@ func (p *Process) End() host.End {
 	stderr, stdout := p.stderr.tail(), p.stdout.tail()
 	c, found := p.cause(stderr, stdout)
 	hasCrashSignal := diedOfCrashSignal(p.cmd.ProcessState)
-	errLine, outLine := crash.LastMessage(stderr), crash.LastMessage(stdout)
+	errLine, outLine := quoteOf(stderr, crash.LastMessage), quoteOf(stdout, crash.LastMessage)
 	if hasCrashSignal { // a message above a stack is older than the signal, and output.ignore may match it
-		errLine, outLine = last(stderr, 1), last(stdout, 1)
+		errLine, outLine = plainQuote(last(stderr, 1)), plainQuote(last(stdout, 1))
 	}
 	e := host.End{
 		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, errLine, outLine), OutOfMemory: p.outOfMemory,
 		Last: strings.TrimSpace(last(stderr, lines) + "\n" + last(stdout, lines)),
 	}
 	e.Signal = signalOf(p.cmd.ProcessState)
-	e.AtStart = p.exit(c, crash.CauseLine(stderr), crash.CauseLine(stdout))
+	e.AtStart = p.exit(c, quoteOf(stderr, crash.CauseLine), quoteOf(stdout, crash.CauseLine))
 	e.Accident = diedOf(p.cmd.ProcessState, syscall.SIGSEGV) || found && strings.Contains(c.String(), "panic: runtime error")
 	const goPanicCode = 2 // with GOTRACEBACK=none, only the code tells a panic from a line that looks like one
 	e.Crashed = hasCrashSignal || c.Kind == crash.Crash || (c.Untraced && e.Code == goPanicCode)
@@ -303,8 +303,21 @@ func signalOf(state *os.ProcessState) syscall.Signal {
 	return 0
 }
 
+// quote is the line of an output that explains an exit.
+type quote struct {
+	line  string // it tells one exit from another
+	shown string // see [crash.WithCause]
+}
+
+func plainQuote(line string) quote { return quote{line: line, shown: line} }
+
+func quoteOf(lines []string, choose func([]string) string) quote {
+	line := choose(lines)
+	return quote{line: line, shown: crash.WithCause(lines, line)}
+}
+
 // exit describes the end. Without a known cause, it quotes the given line of each output.
-func (p *Process) exit(c crash.Cause, errLine, outLine string) crash.Exit {
+func (p *Process) exit(c crash.Cause, errLine, outLine quote) crash.Exit {
 	how := fmt.Sprint(p.err)
 	if p.cmd.ProcessState != nil {
 		how = p.cmd.ProcessState.String()
@@ -318,12 +331,13 @@ func (p *Process) exit(c crash.Cause, errLine, outLine string) crash.Exit {
 	if c.Kind != 0 {
 		return crash.Exit{Text: how + ": " + c.String(), Said: c.Text, Frame: c.Frame, Then: c.Then}
 	}
-	e := crash.Exit{Said: cmp.Or(errLine, outLine)}
-	if e.Text = how + ": " + e.Said; e.Said == "" {
+	said := cmp.Or(errLine, outLine)
+	e := crash.Exit{Said: said.line}
+	if e.Text = how + ": " + said.shown; e.Said == "" {
 		e.Text = how + ", without any output"
-	} else if errLine != "" && outLine != "" && !IsReadyLine(outLine+" ") {
-		e.Stdout = outLine
-		e.Text += "; on standard output: " + phrase.WithoutColours(outLine)
+	} else if errLine.line != "" && outLine.line != "" && !IsReadyLine(outLine.line+" ") {
+		e.Stdout = outLine.line
+		e.Text += "; on standard output: " + phrase.WithoutColours(outLine.shown)
 	}
 	return e
 }

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/hunt/listdriver"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 // mostSurveys is how many runs may end before they have shown what the system does.
@@ -200,7 +201,7 @@ func (h *Hunt) needsNoControl(f huntfolder.Failure) bool {
 		return f.Item != ""
 	}
 	entries := h.list.driver.Entries()
-	isOfAttempt := f.Broad == "command: "+runfolder.SuiteCommand(runfolder.ParallelDriver).String() // the suite has passed in between
+	isOfAttempt := f.Broad == trial.BroadOfSuite(runfolder.ParallelDriver) // the suite has passed in between
 	hasSurvived := slices.ContainsFunc(entries, func(e checklist.Entry) bool { return e.Standing == checklist.Survived })
 	isInstrumented := slices.ContainsFunc(entries, func(e checklist.Entry) bool { return e.Kind.HasInstrument() && e.Name() == f.Item })
 	return isOfAttempt || (hasSurvived && !isInstrumented)

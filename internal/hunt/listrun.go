@@ -32,8 +32,6 @@ type listRun struct {
 	end  time.Time        // when it is cancelled; zero: never
 	err  error            // of the hunt's own files, between two steps
 
-	onlyTest string // see [trial.Spec]
-
 	surveyed *checklist.Source // what it had shown before each test ran alone; nil: they have not
 	cancel   func()
 	isSpent  bool // it has made its survey, and cannot go on with faults
@@ -55,7 +53,6 @@ func (h *Hunt) beginListRun(place *turn) (_ *listRun, err error) {
 			return nil, err
 		}
 		r.plan = r.copy.Plan()
-		r.onlyTest = r.copy.OnlyTest()
 		r.end = h.endOfHalving(r.copy.SearchBegan())
 	}
 	m := h.o.Folder.Manifest
@@ -90,8 +87,10 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 	defer r.cancel()
 	s := trial.Spec{Dir: filepath.Join(h.o.Folder.WorkDir(), fmt.Sprint(r.run.Number)), Progress: report, Stepwise: true}
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
-	s.OnlyTest = r.onlyTest
-	s.NoStudy = r.onlyTest != "" || (r.copy != nil && r.copy.OnlyWarns())
+	if r.copy != nil {
+		s.OnlyTest = r.copy.OnlyTest()
+		s.NoStudy = s.OnlyTest != "" || r.copy.OnlyWarns()
+	}
 	if r.copy == nil || !r.copy.IsAlone() {
 		s.Decided = judge.FailedBesideAttempts
 	}
@@ -121,8 +120,7 @@ func (h *Hunt) runListed(ctx context.Context, place *turn) error {
 
 // hasFailedCheck reports whether more has failed than a test under a fault. The round of such a test still needs its checks.
 func hasFailedCheck(result runfolder.Result) bool {
-	underFaults := runfolder.SuiteCommand(runfolder.ParallelDriver).String()
-	return slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == check.Fail && f.Place.Code != underFaults })
+	return slices.ContainsFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == check.Fail && !judge.IsOfSuiteUnderFaults(f) })
 }
 
 func (r *listRun) abandon() {
@@ -194,7 +192,7 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 		return nil
 	}
 	r.noteRound(reached, faults, took)
-	if r.onlyTest == "" {
+	if r.copy == nil || r.copy.OnlyTest() == "" {
 		h.list.learnStarts(folder, r.turn.length())
 	}
 	terms := h.terms()

@@ -2,21 +2,18 @@ package hunt
 
 import (
 	"slices"
-	"time"
 
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
-// shortSuite is the time below which a suite is hardly longer than the start of its runner.
-const shortSuite = 3 * time.Second
-
 // withEachTest returns the plan of a survey that goes on to run each test alone; nil if it does not. A hunt has no time for that.
 // The caller holds mu.
 func (r *listRun) withEachTest(source checklist.Source) (*plan.Plan, error) {
 	h := r.hunt
-	isWorthIt := h.knowledge.suiteTime >= shortSuite || source.Survey.IsTangled()
+	isWorthIt := h.knowledge.suiteTime >= suite.ShortPass || source.Survey.IsTangled()
 	if r.surveyed != nil || !h.o.OnlyList || h.list.draft.template() != "" || !source.Survey.HasSites() || !isWorthIt {
 		return nil, nil
 	}

@@ -31,8 +31,13 @@ func Attempts(commands runfolder.Commands) (all []attempt.Judged) {
 // IsOfAttempt reports whether a finding or a warning of some check and moment only says what an attempt has shown.
 func IsOfAttempt(all []attempt.Judged, name string, when int64) bool {
 	return name == plan.FindCommand && slices.ContainsFunc(all, func(a attempt.Judged) bool {
-		return a.From <= when && when <= a.To && a.Outcome != attempt.Unreadable
+		return a.Covers(when) && a.Outcome != attempt.Unreadable
 	})
+}
+
+// IsOfSuiteUnderFaults reports whether a finding is about a run of the suite between the first fault and the checks.
+func IsOfSuiteUnderFaults(f check.Finding) bool {
+	return f.Kind == check.KindCommand && f.Place.Code == runfolder.SuiteCommand(runfolder.ParallelDriver).String()
 }
 
 // Fails reports whether an attempt breaks a promise.
@@ -68,7 +73,7 @@ func saidIn(a attempt.Judged) string {
 }
 
 func (u *userSuite) isInAttempt(x runfolder.Execution) bool {
-	return slices.ContainsFunc(u.attempts, func(a attempt.Judged) bool { return a.From <= x.To && x.To <= a.To })
+	return slices.ContainsFunc(u.attempts, func(a attempt.Judged) bool { return a.Covers(x.To) })
 }
 
 // failedAttempt returns the attempt that an execution has made fail.
@@ -110,9 +115,10 @@ func (u *userSuite) hangingCall(x runfolder.Execution) string {
 	}
 	const toBeKilled = int64(time.Second) // its connections end before its record does
 	promised := max(u.plan.Expect.Recovery.Or(u.system.Patience()), time.Duration(u.system.LongestTimeout))
+	study := u.study()
 	callIn := func(x runfolder.Execution) string {
 		end := x.To - toBeKilled
-		return u.study().OpenThrough(x.Seen, end-int64(promised), end)
+		return study.OpenThrough(x.Seen, end-int64(promised), end)
 	}
 	earlier := slices.DeleteFunc(slices.Clone(u.commands.Executions[:x.Number]), func(other runfolder.Execution) bool { return !other.Suite })
 	if len(earlier) == 0 || callIn(earlier[len(earlier)-1]) == "" {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -30,7 +31,7 @@ func (u *userSuite) emptyBecause() string {
 			return "no test of the suite passed: " + describeIgnored(seen.Ignored)
 		case len(seen.Skipped) > 0:
 			return fmt.Sprintf("no test ran after the faults, because the suite skipped %s: give the tests what they need, and let them fail if a service is unhealthy",
-				firstOfTests(seen.Skipped[0], seen.SkippedCount))
+				phrase.AndMore(seen.Skipped[0], seen.SkippedCount-1))
 		default:
 			return "no test ran after the faults, because the suite reported none: read its output, and check its paths and filters"
 		}
@@ -56,7 +57,7 @@ func (u *userSuite) newSkips() (all []runfolder.Warning) {
 		if at := slices.IndexFunc(x.Seen.Skipped, func(test string) bool { return !slices.Contains(usual.Skipped, test) }); at >= 0 {
 			first = x.Seen.Skipped[at]
 		}
-		text := fmt.Sprintf("only after the faults, the suite skipped %s: let tests fail if a service is unhealthy", firstOfTests(first, more))
+		text := fmt.Sprintf("only after the faults, the suite skipped %s: let tests fail if a service is unhealthy", phrase.AndMore(first, more-1))
 		all = append(all, runfolder.Warning{Check: plan.FindCommand, Text: text, When: x.To})
 	}
 	return all
@@ -82,12 +83,5 @@ func (u *userSuite) gapsInReports() (all []runfolder.Warning) {
 }
 
 func describeIgnored(tests []string) string {
-	return firstOfTests(tests[0], len(tests)) + " failed without any fault, although the suite exits with 0; such tests are ignored: correct them, or leave them out"
-}
-
-func firstOfTests(first string, count int) string {
-	if count == 1 {
-		return first
-	}
-	return fmt.Sprintf("%s and %d more", first, count-1)
+	return phrase.AndMore(tests[0], len(tests)-1) + " failed without any fault, although the suite exits with 0; such tests are ignored: correct them, or leave them out"
 }

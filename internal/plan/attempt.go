@@ -6,8 +6,8 @@ import (
 	"whitewater/internal/plan/step"
 )
 
-// HasAttempt reports whether any step of a plan is an attempt.
-func HasAttempt(p *Plan) bool { return HasStep(p, func(st *Step) bool { return st.Attempt }) }
+// RunsSuite reports whether a step runs the suite or its tests itself, while the load rests.
+func RunsSuite(st *Step) bool { return st.Attempt || RunsEachTest(st) }
 
 // RunsEachTest reports whether a step runs each test of the suite alone.
 func RunsEachTest(st *Step) bool {

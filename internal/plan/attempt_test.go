@@ -21,7 +21,7 @@ func TestParse_AttemptsAndCalls(t *testing.T) {
 		"request: {then: lose, call: " + strings.Repeat("x", 5000) + "}":   "call: has more than",
 	} {
 		p, err := Parse("f", []byte("name: x\ndescription: x\nexpect: {ok: {get: 1}}\ntimeline: [{"+step+"}]"))
-		isAccepted := want == "" && err == nil && HasAttempt(p)
+		isAccepted := want == "" && err == nil && HasStep(p, RunsSuite)
 		isRefused := want != "" && err != nil && strings.Contains(err.Error(), want)
 		if !isAccepted && !isRefused {
 			t.Errorf("%.80s: got %v, want %q", step, err, want)

@@ -18,7 +18,7 @@ var errNoSuite = errors.New("an attempt runs your suite once, and needs to see i
 // watchSuite begins to record what attempts need; nil if the run can have none.
 func (r *run) watchSuite() testcmd.SuiteWatcher {
 	sys := r.o.System
-	if !system.HasSuite(sys) || r.stage.Cluster.LAN() == nil || !(r.o.Stepwise || plan.HasAttempt(r.plan) || plan.HasStep(r.plan, plan.RunsEachTest)) {
+	if !system.HasSuite(sys) || r.stage.Cluster.LAN() == nil || !(r.o.Stepwise || plan.HasStep(r.plan, plan.RunsSuite)) {
 		return nil
 	}
 	services := map[string]string{}
@@ -35,7 +35,7 @@ func (r *run) watchSuite() testcmd.SuiteWatcher {
 
 // stepOrAttempt carries out a step that repeats no others.
 func (r *run) stepOrAttempt(ctx context.Context, st *plan.Step, round string) error {
-	if st.Attempt || plan.RunsEachTest(st) {
+	if plan.RunsSuite(st) {
 		return r.attempt(ctx, st, round)
 	}
 	early, canBeEarly := st.Action.(stage.Early)

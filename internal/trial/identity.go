@@ -5,6 +5,8 @@ import (
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
 )
 
 // Identity is what tells one failure from another. Hunt folders store these names.
@@ -30,6 +32,20 @@ func SameFailure(s Symptom, f Identity) bool {
 	hasSameDamage := one.Gist == other.Gist && (isPartOf(one.Doubled, other.Doubled) || isPartOf(other.Doubled, one.Doubled))
 	return one.Failed == other.Failed && (hasSameSite || hasSameDamage)
 }
+
+// HasOnlyStayedBroken reports whether a system has not worked again. The wait for its recovery or the suite may notice that first.
+func HasOnlyStayedBroken(symptoms []Symptom) bool {
+	ofSuite := BroadOfSuite(runfolder.Eventually)
+	isOther := func(s Symptom) bool { return s.Check != plan.FindRecovery && s.Broad != ofSuite }
+	return len(symptoms) > 0 && !slices.ContainsFunc(symptoms, isOther)
+}
+
+// BroadOfSuite returns the broad cause of a failure of the suite, in its role as some kind of test command.
+func BroadOfSuite(kind runfolder.CommandKind) string {
+	return broadOfCommand(runfolder.SuiteCommand(kind).String())
+}
+
+func broadOfCommand(name string) string { return "command: " + name }
 
 // isPartOf asks for all effects, because any retry may also double a harmless one, such as a row in a log.
 func isPartOf(effects, all []string) bool {

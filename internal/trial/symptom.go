@@ -108,7 +108,7 @@ func causeOf(f check.Finding) string {
 		return f.Check + ": " + phrase.Cut(f.Said, maxMessage)
 	}
 	if f.Kind == check.KindCommand {
-		return "command: " + f.Place.Code
+		return broadOfCommand(f.Place.Code)
 	}
 	if f.Kind != check.KindCrash || f.Said == "" {
 		return f.Check

@@ -35,6 +35,9 @@ type Record struct {
 	IsStuck bool `json:"stuck,omitempty"`
 }
 
+// Covers reports whether a moment lies in the attempt.
+func (r Record) Covers(when int64) bool { return r.From <= when && when <= r.To }
+
 // Run is one run of the suite.
 type Run struct {
 	Role      Role      `json:"role"`

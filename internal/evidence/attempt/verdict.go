@@ -2,7 +2,6 @@ package attempt
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -58,10 +57,7 @@ func (v Verdict) OfTests() string {
 	if len(v.Failures) == 0 {
 		return v.Run.WhyNoResult()
 	}
-	tests := cmp.Or(v.Failures[0].Test, "the suite")
-	if more := len(v.Failures) - 1; more > 0 {
-		tests += fmt.Sprintf(" and %d more", more)
-	}
+	tests := phrase.AndMore(cmp.Or(v.Failures[0].Test, "the suite"), len(v.Failures)-1)
 	switch v.Outcome {
 	case Reported:
 		return tests + " got an error"
@@ -182,7 +178,7 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 	}
 	mayBeStatus := func(f suite.Failure) bool { return suite.MayQuoteError(run.Try, f) && control.Try.HasTestOf(f) }
 	switch {
-	case len(v.Failures) == 0, !hasSameErrors && !run.IsOvercome:
+	case len(v.Failures) == 0, run.endedOnOtherErrors(control):
 		return reported
 	case len(v.Failures) < len(all.Failures):
 		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
@@ -195,10 +191,15 @@ func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
 // byOtherTest takes a control whose error may have gone to another test, as happens among parallel ones. It can accuse nobody.
 func byOtherTest(v, reported Verdict, control Run) Verdict {
 	v = v.without(func(f suite.Failure) bool { return suite.IsInAnyTest(f, []suite.Try{control.Try}) })
-	if len(v.Failures) == 0 || (!slices.Equal(v.Run.Refusals, control.Refusals) && !v.Run.IsOvercome) {
+	if len(v.Failures) == 0 || v.Run.endedOnOtherErrors(control) {
 		return reported
 	}
 	return v
+}
+
+// endedOnOtherErrors reports whether a run may differ from its control only because other errors have stopped its tests.
+func (run Run) endedOnOtherErrors(control Run) bool {
+	return !slices.Equal(run.Refusals, control.Refusals) && !run.IsOvercome
 }
 
 // byRefusal tells a test that only depends on the one with the error from a test that has met what the failed call left behind.

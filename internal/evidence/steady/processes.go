@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"time"
+
+	"whitewater/internal/base/phrase"
 )
 
 // A process must last for leastHold after it has become ready or begun to work. If an earlier one has failed after the faults, it must
@@ -23,7 +25,8 @@ func (q inquiry) doesNotLast(n *node) []Lack {
 	if look.Runs && q.now >= max(sign+int64(leastHold), look.Began+int64(n.hold)) {
 		return nil
 	}
-	text := fmt.Sprintf("%s to keep running; it has failed %d times, and exited %d times with code 0", look.Node, look.Failures, look.CleanExits)
+	text := fmt.Sprintf("%s to keep running; it has failed %s, and exited %s with code 0",
+		look.Node, phrase.Count(look.Failures, "time"), phrase.Count(look.CleanExits, "time"))
 	if look.LastFailure != "" {
 		text += "; its last failure: " + look.LastFailure
 	}

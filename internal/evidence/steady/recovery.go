@@ -161,7 +161,7 @@ func (t *Tracker) Warn(now int64, lacks []Lack) (all []Warning) {
 	var warned []string
 	for _, lack := range lacks {
 		if lack.IsFailure() && !lack.OfWork && !lack.OfProcess {
-			lack.But = "it had come back before the final checks"
+			lack.But = "that showed only during the final checks"
 		}
 		if lack.But == "" || lack.Text == "" {
 			continue

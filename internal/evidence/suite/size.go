@@ -10,21 +10,23 @@ type Size struct {
 
 // The sizes from which on fewer passes are enough.
 const (
-	manyTests  = 50
-	longPass   = 15 * time.Second
-	mediumPass = 3 * time.Second
+	manyTests = 50
+	longPass  = 15 * time.Second
 )
+
+// ShortPass is the time below which a suite is hardly longer than the start of its runner.
+const ShortPass = 3 * time.Second
 
 // Passes returns how many show that a system works, while nothing speaks against that.
 func (s Size) Passes() int {
 	switch {
 	case s.Tests >= manyTests || s.Time >= longPass:
 		return 1
-	case s.Tests >= manyTests/2 || s.Time >= mediumPass:
+	case s.Tests >= manyTests/2 || s.Time >= ShortPass:
 		return 2
 	}
 	return LeastPasses
 }
 
 // IsLong reports whether a pass shows so much, and costs so much, that experiments should share it.
-func (s Size) IsLong() bool { return s.Passes() == 1 && s.Time >= mediumPass }
+func (s Size) IsLong() bool { return s.Passes() == 1 && s.Time >= ShortPass }

@@ -3,6 +3,7 @@ package blindspot
 import (
 	"fmt"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/runfolder"
 )
 
@@ -26,7 +27,7 @@ func OfTests(commands runfolder.Commands) Set {
 	case len(names) == 0:
 		s.Add(Skipped, fmt.Sprint(count, " in all"))
 	default:
-		s.Add(Skipped, fmt.Sprintf("%s and %d more", names[0], count-1))
+		s.Add(Skipped, phrase.AndMore(names[0], count-1))
 	}
 	return s
 }

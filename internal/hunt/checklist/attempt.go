@@ -19,7 +19,7 @@ type Site struct {
 }
 
 // IsInCall reports whether the site has a call.
-func (s Site) IsInCall() bool { return s.Call != "" && s.Call != trap.Background }
+func (s Site) IsInCall() bool { return trap.NamesCall(s.Call) }
 
 // Attempt is one fault at one occurrence of a site, and what has become of it.
 type Attempt struct {

@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
+	"whitewater/internal/hunt/draw"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan"
@@ -19,10 +20,6 @@ import (
 )
 
 const (
-	// usualTimeout is taken for a caller that no run has seen to give up.
-	usualTimeout = time.Second
-	// retries is how long a loss lasts, so that it outlasts quick retries.
-	retries = 300 * time.Millisecond
 	// afterLastHit lets a caller get over one fault. The next would otherwise hit its retry, and so mend the damage.
 	afterLastHit = 100 * time.Millisecond
 	// longestSeries ends a series of a request that is rare, or no longer comes.
@@ -234,26 +231,16 @@ func (w *writer) request(a request.Aim) fault.Request {
 	return r
 }
 
-// lengthOf returns how long an action lasts. Leases are seldom known, but they are mostly a few times as long as the timeouts of requests.
+// lengthOf returns how long an action lasts.
 func (w *writer) lengthOf(a request.Aim) time.Duration {
-	timeout := cmp.Or(w.timing.Timeouts[a.From], usualTimeout)
+	usual := draw.UsualLength(a.Then, cmp.Or(w.timing.Timeouts[a.From], draw.UsualTimeout))
 	switch {
 	case a.Times > 0:
 		return longestSeries
-	case a.Then.Is(request.CloseIdle, request.ResetIdle): // all connections that are idle now
-		return 20 * time.Millisecond
-	case a.Then.Is(request.Lose, request.Refuse, request.Throttle):
-		return retries
-	case a.Then == request.HoldReply: // others can overtake it, and the caller still waits
-		return min(timeout, usualTimeout) * 6 / 10
 	case a.Then.Is(request.Late, request.LateReply):
-		return max(6*time.Second, 2*timeout+time.Second)
-	case a.Then.Kills():
-		return 10 * time.Millisecond
-	case a.Then == request.PauseCaller:
-		return min(3*max(timeout, usualTimeout), 35*time.Second)
+		return max(6*time.Second, usual)
 	}
-	return 0
+	return usual
 }
 
 // Cost estimates how long one try of an item takes.

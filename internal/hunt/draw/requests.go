@@ -19,16 +19,8 @@ import (
 	"whitewater/internal/system"
 )
 
-const (
-	// usualTimeout is taken for a caller that no run has seen to give up.
-	usualTimeout = time.Second
-	// retries is how long a loss lasts that is meant to outlast quick retries.
-	retries = 300 * time.Millisecond
-	// allIdle is how long an action lasts that is meant for all connections which are idle now.
-	allIdle = 20 * time.Millisecond
-	// followUps is how many requests a step fails because they appear only under its faults.
-	followUps = 4
-)
+// followUps is how many requests a step fails because they appear only under its faults.
+const followUps = 4
 
 // atRequests stands for the plans of this file among the moves. No episode has it.
 func atRequests() move {
@@ -227,9 +219,8 @@ func (t *timeline) requestsFor(aims []Aim) (each []fault.Request) {
 	return each
 }
 
-// lengthOf draws how long an action lasts. Leases are seldom known, but they are mostly a few times as long as the time-outs of requests.
+// lengthOf draws how long an action lasts.
 func (t *timeline) lengthOf(a Aim) time.Duration {
-	timeout := t.timeoutOf(a.From)
 	switch a.Then {
 	case request.CloseIdle, request.ResetIdle: // all idle connections of the link, as when a proxy restarts, or one
 		return stage.OneOf(t.Dice, 0, allIdle)
@@ -240,27 +231,18 @@ func (t *timeline) lengthOf(a Aim) time.Duration {
 			return stage.OneOf(t.Dice, 0, 0, retries, 10*retries)
 		}
 		return retries
-	case request.Hold, request.HoldReply: // others can overtake it, and the caller still waits
-		return min(timeout, usualTimeout) * 6 / 10
 	case request.Late, request.LateReply:
 		if a.Hit > 0 && t.Chance(0.01) {
 			return 35 * time.Second
 		} else if t.known.Timeouts[a.From] == 0 {
 			return 6 * time.Second
 		}
-		return 2*timeout + time.Second
-	case request.KillCaller, request.KillCallee:
-		return 10 * time.Millisecond
-	case request.PauseCaller:
-		return min(3*max(timeout, usualTimeout), 35*time.Second)
-	case request.PauseCallee:
-		return timeout * 3 / 2
 	}
-	return 0
+	return UsualLength(a.Then, t.timeoutOf(a.From))
 }
 
 // timeoutOf returns how long a service waits for a reply; "": the most patient one.
 func (t *timeline) timeoutOf(service string) time.Duration {
-	longest := slices.Max(slices.AppendSeq([]time.Duration{usualTimeout}, maps.Values(t.known.Timeouts)))
+	longest := slices.Max(slices.AppendSeq([]time.Duration{UsualTimeout}, maps.Values(t.known.Timeouts)))
 	return cmp.Or(t.known.Timeouts[service], longest)
 }

@@ -30,7 +30,7 @@ type Warning struct {
 // identifiers. The end of a long one may be cut off, or quote whatever a node has printed last.
 func (w Warning) path() string {
 	const compared = 200
-	text := phrase.Cut(value.ReplaceAllString(w.Text, "0"), compared)
+	text := phrase.Cut(value.ReplaceAllString(phrase.WithFormerPlurals(w.Text), "0"), compared)
 	return filepath.Join(warningsDir, filepath.Base(FailurePath(w.Check+" "+text)))
 }
 

@@ -46,7 +46,7 @@ func callOf(a checklist.Attempt) string {
 		return "`" + a.Evidence.Call + "`"
 	case a.Site.Request == "", a.Evidence.IsSeries, hasMissed && a.Site.Call == "":
 		return ""
-	case hasMissed && a.Site.Call != "none":
+	case hasMissed && a.Site.IsInCall():
 		return "`" + a.Site.Call + "`"
 	case a.Site.IsSample:
 		return "one of several parallel calls"

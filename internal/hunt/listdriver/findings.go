@@ -29,7 +29,7 @@ func tracedTo(one *try, s trial.Symptom) trial.Symptom {
 	for _, seen := range s.Sightings {
 		words = append(words, seen.Failed)
 	}
-	s.Origin = attempt.Origin{Failed: strings.Join(words, "; "), Place: one.Place}
+	s.Origin = attempt.Origin{Failed: phrase.WithFormerPlurals(strings.Join(words, "; ")), Place: one.Place}
 	if s.Check == plan.FindExit && one.Aim.Name != "" {
 		s.Origin.EndedBy = s.Node + ": " + one.Aim.Name + strings.TrimPrefix(s.Cause, s.Broad)
 	}

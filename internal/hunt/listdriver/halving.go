@@ -10,7 +10,6 @@ import (
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
-	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 )
@@ -123,16 +122,9 @@ func (r *round) likeliest(s *search) *try {
 func (d *Driver) explain(s *search, symptoms []trial.Symptom, isNewFailure bool) {
 	for ; s != nil; s = s.whole {
 		isCovered := isNewFailure || !d.hasNewFailure(s)
-		isSame := showsAgain(symptoms, s.symptoms) || (hasOnlyStayedBroken(symptoms) && hasOnlyStayedBroken(s.symptoms))
+		isSame := showsAgain(symptoms, s.symptoms) || (trial.HasOnlyStayedBroken(symptoms) && trial.HasOnlyStayedBroken(s.symptoms))
 		s.isExplained = s.isExplained || s.isOfWarning() || (isCovered && isSame)
 	}
-}
-
-// hasOnlyStayedBroken reports whether a system has not worked again. The wait for its recovery or the suite may notice that first.
-func hasOnlyStayedBroken(symptoms []trial.Symptom) bool {
-	ofSuite := "command: " + runfolder.SuiteCommand(runfolder.Eventually).String()
-	isOther := func(s trial.Symptom) bool { return s.Check != plan.FindRecovery && s.Broad != ofSuite }
-	return len(symptoms) > 0 && !slices.ContainsFunc(symptoms, isOther)
 }
 
 func showsAgain(now, before []trial.Symptom) bool {

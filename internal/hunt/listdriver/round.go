@@ -69,9 +69,8 @@ func (c *Copy) roundOf(look Look) *round {
 func withoutAttempts(look Look) runfolder.Result {
 	result := look.Result
 	result.Findings = slices.DeleteFunc(slices.Clone(result.Findings), func(f check.Finding) bool {
-		isOfTest := f.Kind == check.KindCommand && f.Place.Code == runfolder.SuiteCommand(runfolder.ParallelDriver).String()
 		isUndecided := slices.ContainsFunc(look.Attempts, func(a attempt.Judged) bool { return a.To == f.When })
-		return (isOfTest || isUndecided) && judge.IsOfAttempt(look.Attempts, f.Check, f.When)
+		return (judge.IsOfSuiteUnderFaults(f) || isUndecided) && judge.IsOfAttempt(look.Attempts, f.Check, f.When)
 	})
 	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w runfolder.Warning) bool {
 		return judge.IsOfAttempt(look.Attempts, w.Check, w.When)

@@ -126,7 +126,7 @@ func (r *round) causeOf(w runfolder.Warning, when int64) *try {
 	for _, one := range r.round {
 		switch a := one.judged; {
 		case a == nil:
-		case a.From <= when && when <= a.To && !slices.Contains(r.others, one):
+		case a.Covers(when) && !slices.Contains(r.others, one):
 			return one
 		case len(a.Runs) > 0 && len(a.Runs[len(a.Runs)-1].Missing) > 0: // its work may have gone on during a later attempt
 			return nil

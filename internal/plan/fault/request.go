@@ -61,9 +61,6 @@ func (r *Request) Aim() request.Aim {
 	}
 }
 
-// IsInCall reports whether the fault names a request of the tests that causes its own.
-func (r Request) IsInCall() bool { return r.Call != "" && r.Call != trap.Background }
-
 // MakeClean changes the fault so that its callee gets nothing. It reports whether that has made a difference.
 func (r *Request) MakeClean() bool {
 	action, isHalfDone := r.Then.Clean()

@@ -161,7 +161,7 @@ func strikeOf(set *trap.Set) *trap.Strike {
 func (c *course) awaitStrike(ctx context.Context, s *suiteRun, set *trap.Set) {
 	hasStruck := func() bool { return strikeOf(set) != nil }
 	await(ctx, c.Recovery, func() bool { return hasStruck() || c.areJobsDone() })
-	if !requestOf(c.step).IsInCall() { // a job may end with a read, or be started by a timer
+	if !trap.NamesCall(requestOf(c.step).Call) { // a job may end with a read, or be started by a timer
 		await(ctx, time.Duration(c.step.Within), hasStruck)
 	}
 	for k := strikeOf(set); k != nil && k.Times > 0 && k.Ended() == 0 && ctx.Err() == nil; {

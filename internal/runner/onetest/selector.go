@@ -78,6 +78,11 @@ func patternOf(test string) string {
 	return "(^| )" + strings.NewReplacer(" > ", " (> )?", "&quot;", `("|&quot;)`).Replace(regexp.QuoteMeta(test)) + "$"
 }
 
+// PytestOption writes one for [PytestOptions]. pytest splits that variable like a shell, but expands nothing.
+func PytestOption(name, value string) string {
+	return "--" + name + "='" + strings.ReplaceAll(value, "'", `'"'"'`) + "'"
+}
+
 // forPytest leaves the other tests out, because a -k would replace that of the user. The option takes the beginning of a name, so a few
 // short ones cover all. A test whose name begins that of the chosen one runs, too.
 func (s Selector) forPytest(test string) (options []string) {
@@ -89,7 +94,7 @@ func (s Selector) forPytest(test string) (options []string) {
 			shared++
 		}
 		if shared < len(other) {
-			options = append(options, "--deselect='"+strings.ReplaceAll(string(other[:shared+1]), "'", `'"'"'`)+"'")
+			options = append(options, PytestOption("deselect", string(other[:shared+1])))
 		}
 	}
 	slices.Sort(options)

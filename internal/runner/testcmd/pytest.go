@@ -22,8 +22,8 @@ func pytestEnv(options, line, dir, work string) []string {
 	if ownReport.MatchString(options+" "+line) || slices.ContainsFunc(pytestSettings(line, dir), choosesReport) {
 		return nil
 	}
-	path := strings.ReplaceAll(filepath.Join(work, pytestReport), "'", `'"'"'`)
-	return []string{onetest.PytestOptions + "=" + strings.TrimSpace("--junitxml='"+path+"' -rfER "+options)}
+	report := onetest.PytestOption("junitxml", filepath.Join(work, pytestReport))
+	return []string{onetest.PytestOptions + "=" + strings.TrimSpace(report+" -rfER "+options)}
 }
 
 // pytestSettings returns the files that pytest may read for a line: those in and above each path that the line may name.

@@ -19,6 +19,9 @@ const (
 // Background is the call of a [Rule] for requests that belong to none.
 const Background = "none"
 
+// NamesCall reports whether the call of a [Rule] is a request of the tests.
+func NamesCall(call string) bool { return call != "" && call != Background }
+
 // Rule chooses one request.
 type Rule struct {
 	From, To  []string      // machines

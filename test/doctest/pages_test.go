@@ -42,7 +42,7 @@ var varying = []struct{ pattern, replacement string }{
 	{unknownFirstTry, "$1"},
 	{`, on try \d|-try-\d`, ""},
 	{` +\d+\.\ds  seed \d+ +`, " seconds, seed "},
-	{`get \d+, put \d+, append \d+, cas \d+, delete \d+(; \d+ elections)?`, "operations, elections"},
+	{`get \d+, put \d+, append \d+, cas \d+, delete \d+(; \d+ elections?)?`, "operations, elections"},
 	{`generate \d+`, "ids"},
 	{`first_\w+ 1, .*`, "commands"},
 	{`order-\d+ was charged`, "an order was charged"},

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/evidence/crash"
@@ -113,7 +114,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 			f.Summary = fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How)
 		}
 		if cause := crash.AboveHint(x.Last, x.Said); cause != "" { // the hint stays, because users' patterns may match it
-			f.Summary = cause + " … " + f.Summary
+			f.Summary = cause + phrase.BeforeHint + f.Summary
 		}
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()

@@ -88,9 +88,20 @@ func SymptomOf(f check.Finding) Symptom {
 		}
 	}
 	s.gists = gistsOf(f, s.Identity)
-	s.wordings = f.Wordings
+	s.wordings = wordingsOf(f, s.gists)
 	s.formerGist = f.FormerGist
 	return s
+}
+
+// wordingsOf adds its error to an exit that is named by a hint. A known finding would otherwise accept all errors with that hint.
+func wordingsOf(f check.Finding, gists []string) []check.Wording {
+	cause := phrase.CauseBefore(f.Said, f.Summary)
+	if f.Kind != check.KindCrash || cause == "" {
+		return f.Wordings
+	}
+	cause = phrase.WithoutValues(phrase.Kind(cause))
+	text := runfolder.CrashCause + cause + phrase.BeforeHint + strings.TrimPrefix(gists[0], runfolder.CrashCause)
+	return []check.Wording{{Gist: gists[0], Text: text}}
 }
 
 // summaryOf shortens that of a finding. It keeps the end of an excuse, which says what to do.

@@ -7,13 +7,11 @@ var (
 	formerPlural = regexp.MustCompile(`(\b1|#) (attempt|final read|further run|leader|link|more committed entry|` +
 		`(other )?operation|packet|replica|request|time|transfer)\b`)
 	triggerOnOneLink = regexp.MustCompile(`(a message on) ([1#] link)\b`)
-	// causeBeforeHint matches an error that those releases left out of an exit, because they quoted only the hint below it.
-	causeBeforeHint = regexp.MustCompile(`((?:exit status [#\d]+|signal: \w+|on standard output): )[^…]*(?:… )+`)
 )
 
 // AsFormerly returns a failure as the releases up to a388caaa worded it.
 func AsFormerly(failure string) string {
-	return WithFormerPlurals(causeBeforeHint.ReplaceAllString(failure, "$1"))
+	return WithFormerPlurals(withoutCauses(failure))
 }
 
 // WithFormerPlurals returns a failure as earlier releases worded it, with "1 links" for "1 link". Users' patterns may still say so.

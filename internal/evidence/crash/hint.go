@@ -110,7 +110,7 @@ func hasIndent(line string) bool {
 // after all, and users' patterns may match it.
 func WithCause(lines []string, quote string) string {
 	if cause := AboveHint(lines, quote); cause != "" {
-		return cause + " … " + quote
+		return cause + phrase.BeforeHint + quote
 	}
 	return quote
 }

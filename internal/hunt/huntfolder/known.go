@@ -1,9 +1,11 @@
 package huntfolder
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
@@ -17,7 +19,8 @@ type Patterns []*regexp.Regexp
 func (p Patterns) Match(texts ...string) bool {
 	for _, pattern := range p {
 		for _, text := range texts {
-			if pattern.MatchString(text) || pattern.MatchString(phrase.AsFormerly(text)) {
+			_, hint, _ := strings.Cut(text, phrase.BeforeHint) // the summary of a command has begun with it
+			if slices.ContainsFunc([]string{text, phrase.AsFormerly(text), cmp.Or(hint, text)}, pattern.MatchString) {
 				return true
 			}
 		}

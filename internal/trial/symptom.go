@@ -59,13 +59,18 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 		if f.Verdict != check.Fail {
 			continue
 		}
-		var causes []string
+		var distinct []Symptom
 		for _, one := range append([]check.Finding{f}, f.More...) {
-			if s := SymptomOf(one); !slices.Contains(causes, s.Cause) {
-				s.Shown = max(f.When, f.Seen)
-				all, causes = append(all, s), append(causes, s.Cause)
+			s := SymptomOf(one)
+			s.Shown = max(f.When, f.Seen)
+			isSame := func(other Symptom) bool {
+				return other.Cause == s.Cause && (one.Kind != check.KindCrash || slices.Equal(other.wordings, s.wordings))
+			}
+			if !slices.ContainsFunc(distinct, isSame) {
+				distinct = append(distinct, s)
 			}
 		}
+		all = append(all, distinct...)
 	}
 	slices.SortStableFunc(all, func(a, b Symptom) int { return cmp.Compare(a.Tells(), b.Tells()) })
 	return all

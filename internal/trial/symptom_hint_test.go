@@ -13,3 +13,14 @@ func TestSymptomOf_NamesTheErrorAboveAHint(t *testing.T) {
 		t.Errorf("the wordings are %+v", s.wordings)
 	}
 }
+
+func TestSymptoms_KeepsTwoErrorsWithOneHint(t *testing.T) {
+	exit := func(cause string) check.Finding {
+		return check.Finding{Verdict: check.Fail, Kind: check.KindCrash, Said: "HINT", Summary: "exit status 1: " + cause + " … HINT"}
+	}
+	f := exit("refused")
+	f.More = []check.Finding{exit("refused"), exit("denied")}
+	if got := Symptoms([]check.Finding{f}); len(got) != 2 {
+		t.Errorf("the symptoms are %+v", got)
+	}
+}

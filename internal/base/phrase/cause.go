@@ -9,7 +9,7 @@ import (
 const BeforeHint = " … "
 
 // causeBeforeHint matches such an error in the quote of one output.
-var causeBeforeHint = regexp.MustCompile(`((?:exit status [#\d]+|signal: [a-z ]+|^output): )(.*?)(?: …)+ `)
+var causeBeforeHint = regexp.MustCompile(`((?:exit status [#\d]+|signal: [a-z ]+|^output)(?: \([^)]*\))*: )(.*?)` + BeforeHint)
 
 // outputsOf splits the text of an exit that quotes both outputs.
 func outputsOf(exit string) []string { return strings.SplitAfter(exit, "; on standard ") }

@@ -5,7 +5,7 @@ import "testing"
 func TestCauseBefore(t *testing.T) {
 	for _, c := range []struct{ exit, cause, formerly string }{
 		{"exit status 1: bad … HINT", "bad", "exit status 1: HINT"},
-		{"signal: broken pipe: long … … HINT", "long", "signal: broken pipe: HINT"},
+		{"signal: aborted (core dumped): bad … HINT", "bad", "signal: aborted (core dumped): HINT"},
 		{"exit status 1: loading… HINT", "", "exit status 1: loading… HINT"},
 		{"exit status 1: HINT; on standard output: bad … HINT", "", "exit status 1: HINT; on standard output: HINT"},
 	} {

@@ -37,7 +37,7 @@ func AboveHint(lines []string, quote string) string {
 		return ""
 	}
 	const longest = 200 // a summary must keep room for the hint
-	return strings.TrimRight(phrase.Cut(cause, longest), " …") // phrase.BeforeHint follows
+	return strings.TrimRight(phrase.Cut(cause, longest), " …")
 }
 
 // indexOfQuote returns the last line that a quote was made of; -1 if there is none.

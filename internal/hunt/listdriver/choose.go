@@ -36,10 +36,10 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 	parts := map[int][]*task{}
 	var confirming []*task
 	for t := range d.openTasks() {
-		if t.isBusy && t.wrong != nil {
+		if t.isBusy() && t.wrong != nil {
 			confirming = append(confirming, t)
 		}
-		if t.part > 0 && !t.isBusy && (!terms.IsLate || d.hasOvertimeFor(t)) {
+		if t.part > 0 && !t.isBusy() && (!terms.IsLate || d.hasOvertimeFor(t)) {
 			parts[t.part] = append(parts[t.part], t)
 		}
 	}
@@ -67,7 +67,7 @@ func (d *Driver) waiting(terms Terms) (all []*task) {
 		return nil
 	}
 	for t := range d.openTasks() {
-		if !t.isBusy && t.part == 0 && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
+		if !t.isBusy() && t.part == 0 && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
 			all = append(all, t)
 		}
 	}
@@ -207,7 +207,7 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 // leaveOutSequels settles the items that begin with a fault that has failed by itself.
 func (d *Driver) leaveOutSequels() {
 	for t := range d.openTasks() {
-		if t.entry.After == nil || t.isBusy {
+		if t.entry.After == nil || t.isBusy() {
 			continue
 		}
 		at := slices.IndexFunc(d.entries, func(first *entry) bool {

@@ -119,8 +119,7 @@ func (d *Driver) stepsOf(tries []*try, timing checklist.Timing) (steps []plan.St
 // take adds some tasks to the round.
 func (c *Copy) take(tasks []*task) []*try {
 	for _, t := range tasks {
-		t.isBusy = true
-		t.isRunning = true
+		t.state = running
 		c.tries++
 		one := checklist.Try{Item: t.item(), Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
 		pick := t.pick()
@@ -142,13 +141,15 @@ func (c *Copy) takeSeveral(tasks []*task, terms Terms) []*try {
 	c.take(tasks)
 	for len(c.round)-from < quickSteps && c.round[len(c.round)-1].task.isQuick() {
 		last := c.round[len(c.round)-1].task
-		last.isRunning = false // on this copy, the next task of its item keeps the order
+		last.state = passedOn // on this copy, the next task of its item keeps the order
 		next := c.following(tasksOf(c.round), terms)
-		last.isRunning = true
+		last.state = running
 		if len(next) == 0 || !next[0].isQuick() {
 			break
 		}
-		last.isRunning = next[0].entry != last.entry
+		if next[0].entry == last.entry {
+			last.state = passedOn
+		}
 		c.take(next)
 	}
 	return c.round[from:]
@@ -261,8 +262,7 @@ func (c *Copy) readAttempts(look Look) {
 			continue
 		}
 		t := one.task
-		t.isRunning = false
-		t.isMade = slices.ContainsFunc(look.Faults, one.IsMadeBy)
+		t.endSteps(slices.ContainsFunc(look.Faults, one.IsMadeBy))
 		at := slices.IndexFunc(look.Attempts, func(a attempt.Judged) bool { return a.Step == one.Step })
 		if at < 0 {
 			continue

@@ -141,7 +141,7 @@ func (d *Driver) Progress(timing checklist.Timing) Progress {
 	}
 	var starts time.Duration
 	for t := range d.openTasks() {
-		if t.needsNewSystem() && !t.isBusy {
+		if t.needsNewSystem() && !t.isBusy() {
 			starts++
 		}
 		if t.part > 0 {

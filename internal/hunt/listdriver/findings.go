@@ -99,7 +99,7 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 // join puts the wrong results under a finding that are the same failure.
 func (d *Driver) join(found checklist.Outcome) {
 	for t := range d.openTasks() {
-		if !t.isBusy && d.isNewlyWrong(t) && isFindingOf(found, *t.wrong) {
+		if !t.isBusy() && d.isNewlyWrong(t) && isFindingOf(found, *t.wrong) {
 			found.Text = t.wrong.Summary
 			found.Sightings = t.wrong.Sightings
 			d.explain(t.search, []trial.Symptom{*t.wrong}, true)
@@ -177,7 +177,7 @@ func (r *round) asMade(one *try) checklist.Item {
 func (d *Driver) leaveOutLike(one *try, cause string) {
 	for t := range d.openTasks() {
 		isAlike := t.entry != one.task.entry && t.Site.Call == one.Site.Call && t.item().Repeats(one.Item)
-		if isAlike && !t.isBusy && t.wrong == nil {
+		if isAlike && !t.isBusy() && t.wrong == nil {
 			t.leaveOut(one.Name(), cause)
 		}
 	}

@@ -28,6 +28,16 @@ type entry struct {
 	partial  checklist.Outcome // of an earlier call; it stands until the item has another
 }
 
+// state is how far a task has got in a round.
+type state int
+
+const (
+	inNoRound state = iota
+	running         // its steps have not ended
+	passedOn        // the next task of its item may follow, but no record shows its fault
+	made            // it only waits for its checkpoint
+)
+
 // task is an item at one occurrence of one site. An item that is no attempt has a single task.
 type task struct {
 	entry *entry
@@ -37,10 +47,8 @@ type task struct {
 	needsSuite bool // its single test has not served
 	outcome    checklist.Outcome
 	tries      int // that have not made or not judged it
-	isBusy     bool
+	state      state
 	isDoubted  bool           // its wrong result keeps a hunt from passing, even if nothing confirms it
-	isRunning  bool           // it is busy, and its steps have not ended
-	isMade     bool           // it is busy, and only waits for its checkpoint
 	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
 	search     *search        // the last that has made it a suspect; may be nil
 	wrong      *trial.Symptom // of its attempt, until that is confirmed
@@ -188,7 +196,9 @@ func (t *task) cost(timing checklist.Timing) time.Duration {
 
 func (t *task) isOpen() bool { return t.Standing == checklist.Untried && t.entry.isOpen() }
 
-func (t *task) isToBeMade() bool { return t.isOpen() && !t.isMade }
+func (t *task) isBusy() bool { return t.state != inNoRound }
+
+func (t *task) isToBeMade() bool { return t.isOpen() && t.state != made }
 
 // addRepeats adds the tasks that the evidence of this one calls for. Of the tests that cause a request, only some check what became of it.
 func (t *task) addRepeats() {
@@ -227,20 +237,28 @@ func (t *task) addRepeats() {
 // dropRepeats removes the further occurrences of a site at which a test has noticed the fault.
 func (t *task) dropRepeats() {
 	t.entry.tasks = slices.DeleteFunc(t.entry.tasks, func(other *task) bool {
-		return other.isRepeat && other.Site == t.Site && other.isOpen() && !other.isBusy && other.part == 0
+		return other.isRepeat && other.Site == t.Site && other.isOpen() && !other.isBusy() && other.part == 0
 	})
 }
 
 // holdsBack reports whether the other tasks of its item wait for this one. In a fixed order, each list shows a bug at the same occurrence.
 func (t *task) holdsBack() bool {
-	return t.isOpen() && (t.wrong != nil || (t.isBusy && t.isRunning))
+	return t.isOpen() && (t.wrong != nil || t.state == running)
+}
+
+// endSteps says that its copy has carried out the steps of the task. One that is settled by now stays out of the round.
+func (t *task) endSteps(isMade bool) {
+	switch {
+	case !t.isBusy():
+	case isMade:
+		t.state = made
+	default:
+		t.state = passedOn
+	}
 }
 
 // release makes the task wait for another round.
-func (t *task) release() {
-	t.isBusy = false
-	t.isMade = false
-}
+func (t *task) release() { t.state = inNoRound }
 
 func (t *task) settle(o checklist.Outcome) {
 	t.release()

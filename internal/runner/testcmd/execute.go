@@ -43,7 +43,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		return runfolder.Execution{Outcome: runfolder.Killed}
 	}
 	results := suiteResults{reader: &c.results, stdout: stdout, stderr: stderr, logs: logs, work: c.o.Dir.Path(runfolder.CommandsWork)}
-	if c.needsNames(command.test) || (command.test != "" && c.o.OneTest != "") {
+	if c.needsNames(command.scope) || (command.scope != wholeSuite && c.o.OneTest != "") {
 		results.reader = &c.singles.results
 	}
 	if command.Suite && c.o.SuiteService != nil {
@@ -133,7 +133,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 		Number: c.started, Command: command.Command, Seed: rand.New(rand.NewPCG(c.o.Seed, uint64(1+c.started))).Uint32(), From: record.Monotonic(),
 	}
 	x.Round = c.presentRound()
-	x.Test = command.test
+	x.Test = string(command.scope)
 	c.started++
 	c.write(runfolder.CommandsEntry{Execution: &x})
 	work := c.o.Dir.Path(runfolder.CommandsWork)
@@ -145,7 +145,7 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program(), "WHITEWATER_SERVED=" + c.meter.path}
 	process := host.Command{Program: command.Path} // a service has its own folder
 	if command.Suite {
-		process = c.suiteProcess(work, command.test)
+		process = c.suiteProcess(work, command.scope)
 	} else if command.Service == "" {
 		process.Dir = work
 		process.Env = []string{"PWD=" + work}

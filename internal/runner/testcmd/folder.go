@@ -24,8 +24,8 @@ const (
 // Command is a test command and where it is.
 type Command struct {
 	runfolder.Command
-	Path string // as its host knows it
-	test string // see [runfolder.Execution]
+	Path  string // as its host knows it
+	scope scope  // only of the suite
 }
 
 // Template is a set of commands that can run together.

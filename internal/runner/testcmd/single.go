@@ -11,8 +11,15 @@ import (
 	"whitewater/internal/runner/onetest"
 )
 
-// allByName stands for the whole suite, in a run that makes "go test" name its tests.
-const allByName = "*"
+// scope is what a run of the suite covers: the name of a test, or one of the constants. It is stored as [runfolder.Execution.Test].
+type scope string
+
+const (
+	wholeSuite scope = ""
+	namingRun  scope = "*" // the whole suite, in a run that makes "go test" name its tests
+)
+
+func (s scope) isOneTest() bool { return s != wholeSuite && s != namingRun }
 
 // Tests is what other runs have shown about those of the suite. Its zero value means nothing.
 type Tests struct {
@@ -43,7 +50,7 @@ func (c *Composer) Selector(ctx context.Context) onetest.Selector {
 	case c.o.Tests.Only != "", c.singles.isQuiet && len(c.o.Tests.Passing) > 0:
 		names = c.o.Tests.Passing
 	case c.singles.isQuiet:
-		names = c.RunTest(ctx, allByName).Seen.Passed
+		names = c.runScope(ctx, namingRun).Seen.Passed
 	}
 	c.singles.selector = new(c.selectorOf(names))
 	return *c.singles.selector
@@ -61,14 +68,19 @@ func (c *Composer) CanSelect(ctx context.Context, test string) bool {
 
 // RunTest runs one test of Selector, or the whole suite for "". The load must be drained.
 func (c *Composer) RunTest(ctx context.Context, test string) runfolder.Execution {
+	return c.runScope(ctx, scope(test))
+}
+
+func (c *Composer) runScope(ctx context.Context, s scope) runfolder.Execution {
+	test := string(s)
 	limit := c.suiteLimit()
 	usual, isKnown := c.singles.times[test]
 	if isKnown {
 		limit = 3*usual + c.o.Recovery
 	}
-	command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), test: test}
+	command := Command{Command: runfolder.SuiteCommand(runfolder.ParallelDriver), scope: s}
 	x := c.runAsSuite(ctx, command, 2*limit, context.Canceled) // all its tests may wait in vain
-	isFirstPass := test != "" && test != allByName && !isKnown && x.Outcome == runfolder.Succeeded
+	isFirstPass := s.isOneTest() && !isKnown && x.Outcome == runfolder.Succeeded
 	if isFirstPass && c.singles.selector.IsSelection(test, x.Seen.Passed) {
 		c.singles.times[test] = time.Duration(x.To - x.From)
 	}
@@ -98,8 +110,8 @@ func (c *Composer) keepsFailingAlone(ctx context.Context, whole runfolder.Execut
 
 // needsNames reports whether a run needs more output than the user's. Once the suite's own line has selected a test, it does not:
 // a failure must then read as known findings quote it.
-func (c *Composer) needsNames(test string) bool {
-	return test != "" && c.singles.isQuiet && (!c.HasPassedAlone(test) || c.o.OneTest != "")
+func (c *Composer) needsNames(s scope) bool {
+	return s != wholeSuite && c.singles.isQuiet && (!c.HasPassedAlone(string(s)) || c.o.OneTest != "")
 }
 
 // NoteSelection records what has become of each test alone.

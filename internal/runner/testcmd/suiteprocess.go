@@ -28,8 +28,8 @@ type brokenHost struct {
 // Start hides the kind of the error, which says nothing about the command.
 func (h brokenHost) Start(host.Command) (host.Process, error) { return nil, errors.New(h.why.Error()) }
 
-// suiteProcess returns the command that runs a test, or the suite for "". "work" is the working folder of the test commands.
-func (c *Composer) suiteProcess(work, test string) host.Command {
+// suiteProcess returns the command that runs a test or the suite. "work" is the working folder of the test commands.
+func (c *Composer) suiteProcess(work string, covers scope) host.Command {
 	line, dir, inherited := c.o.Suite, c.o.SuiteDir, onetest.HostEnv()
 	p := host.Command{Program: "/bin/sh", Args: []string{"-c", line}, Dir: dir, Env: []string{"PWD=" + dir}}
 	if s := c.o.SuiteService; s != nil {
@@ -38,8 +38,8 @@ func (c *Composer) suiteProcess(work, test string) host.Command {
 		inherited = nil
 		p = host.Command{Program: s.Words[0], Args: s.Words[1:], Env: slices.Clone(s.Env), Main: true}
 	}
-	chosen, selector := test, c.singles.selector
-	if test == "" || test == allByName {
+	chosen, selector := string(covers), c.singles.selector
+	if !covers.isOneTest() {
 		chosen = c.o.Tests.Only
 		selector = new(c.selectorOf(c.o.Tests.Passing))
 	}
@@ -50,7 +50,7 @@ func (c *Composer) suiteProcess(work, test string) host.Command {
 	}
 	usual := func(name string) string { return valueIn(slices.Concat(inherited, p.Env), name) }
 	p.Env = append(p.Env, pytestEnv(usual(onetest.PytestOptions), line, dir, work)...)
-	if c.needsNames(test) {
+	if c.needsNames(covers) {
 		p.Env = append(p.Env, onetest.NamingEnv(usual)...)
 	}
 	if chosen != "" {

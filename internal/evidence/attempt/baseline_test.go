@@ -20,12 +20,12 @@ func trafficOf(story string, now int64) (_ *Traffic, hit request.Hit) {
 		name, answer, isCall := strings.Cut(strings.Trim(word, "&!-~"), "=")
 		if isCall {
 			call = now
-			r := suite.Request{Name: name, Writes: name != "GET", Refused: answer >= "500", Sent: now}
+			r := suite.Request{Name: name, Answer: answer, Writes: name != "GET", Refused: answer >= "500", Sent: now}
 			r.Ended = now + int64(time.Second)*int64(1+strings.Count(word, "~"))
 			if answer >= "400" {
 				r.Error = answer
 			}
-			t.AddCall(Call{Request: r, Answer: answer, Sum: 1})
+			t.AddCall(Call{Request: r, Sum: 1})
 			continue
 		}
 		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Ended: now, Writes: true, IsDone: !strings.Contains(word, "-")}

@@ -13,9 +13,8 @@ const mostRequests = 100_000
 // Call is a request of the suite.
 type Call struct {
 	suite.Request
-	Answer string // see [Evidence]
-	Sum    uint64 // equal for equal requests; 0: it has no identifier, so the next test may send just the same
-	nth    int    // of the calls with its name
+	Sum uint64 // equal for equal requests; 0: it has no identifier, so the next test may send just the same
+	nth int    // of the calls with its name
 }
 
 // Route is the requests of one name between two services.

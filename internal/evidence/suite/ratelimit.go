@@ -3,13 +3,20 @@ package suite
 import (
 	"regexp"
 	"slices"
+	"strings"
+
+	"whitewater/internal/network/request"
 )
 
 // RaiseLimit is the advice for a suite that meets a rate limit.
 const RaiseLimit = "the suite runs in a loop, so raise that rate limit for the test"
 
-// tooManyRequests matches an error of a try with the status of a rate limit, in HTTP or gRPC.
-var tooManyRequests = regexp.MustCompile(` got (429|grpc 8)$`)
+// isRateLimit takes an error of a try, which is stored only as a text.
+func isRateLimit(text string) bool {
+	const beforeStatus = " got "
+	at := strings.LastIndex(text, beforeStatus)
+	return at >= 0 && request.IsRateLimit(text[at+len(beforeStatus):])
+}
 
 // quoteOfLimit matches how a test names that status, or compares it with a usual one.
 var quoteOfLimit = regexp.MustCompile(`(?i)too many requests|429 client error|` +
@@ -19,7 +26,7 @@ var quoteOfLimit = regexp.MustCompile(`(?i)too many requests|429 client error|` 
 // limitIn returns the error of a try that has the status of a rate limit, unless a test expects it; or else "".
 func (s Study) limitIn(t Try) string {
 	for _, text := range s.unusualErrors(t) {
-		if tooManyRequests.MatchString(text) {
+		if isRateLimit(text) {
 			return text
 		}
 	}
@@ -55,7 +62,7 @@ func (s Study) RateLimit() string {
 func (s Study) LimitSpentBy(tries []Try) string {
 	last := tries[len(tries)-1]
 	limit := s.limitIn(last)
-	isOtherRefusal := func(stop Stop) bool { return stop.Refused && !tooManyRequests.MatchString(stop.Error) }
+	isOtherRefusal := func(stop Stop) bool { return stop.Refused && !isRateLimit(stop.Error) }
 	if limit == "" || slices.ContainsFunc(s.stops(last), isOtherRefusal) {
 		return ""
 	}

@@ -61,3 +61,17 @@ func TestStudy_BlamesAFaultForALimitOnlyIfTheCalmSystemHasServedAsMuch(t *testin
 		t.Errorf("the passes of two systems add up: got %q", got)
 	}
 }
+
+func TestIsRateLimit(t *testing.T) {
+	for text, want := range map[string]bool{
+		"`GET /` to api got 429":          true,
+		"`Get` to api got grpc 8":         true,
+		"`GET /` to api got 4290":         false,
+		"`SET a got 429` to db got error": false,
+		"429":                             false,
+	} {
+		if isRateLimit(text) != want {
+			t.Errorf("%q: want %v", text, want)
+		}
+	}
+}

@@ -83,6 +83,7 @@ type Request struct {
 	Writes      bool
 	Removes     bool
 	Opaque      bool   // its protocol is unknown, so an error looks like any other reply
+	Answer      string // its status or the error inside its reply; or else "ok" or "no reply"
 	Error       string // describes the request if it has not succeeded
 	Refused     bool   // see [Stop]
 	Unsent      bool   // it is an attempt to connect
@@ -179,7 +180,7 @@ func (t *Tape) noteError(r Request, nth int) {
 	if t.try.ErrorCounts == nil {
 		t.try.ErrorCounts = map[string]int{}
 	}
-	isCounted := r.Refused || r.Writes || tooManyRequests.MatchString(r.Error)
+	isCounted := r.Refused || r.Writes || isRateLimit(r.Error)
 	if isCounted && slices.Contains(t.try.Errors, r.Error) {
 		t.try.ErrorCounts[r.Error]++
 	}

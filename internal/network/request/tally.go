@@ -54,7 +54,7 @@ func (s *Served) add(other Served) {
 func (t *Total) count(r Record) {
 	t.Outcomes[r.Outcome]++
 	t.allow(r.Allows)
-	t.RateLimited = t.RateLimited || isRateLimit(r.Status)
+	t.RateLimited = t.RateLimited || IsRateLimit(r.Status)
 	one := Served{Others: 1}
 	if r.Status == Empty {
 		one = Served{Empty: 1}
@@ -69,8 +69,8 @@ func (t *Total) count(r Record) {
 	}
 }
 
-// isRateLimit takes a status of HTTP or of gRPC.
-func isRateLimit(status string) bool { return status == "429" || status == "grpc 8" }
+// IsRateLimit takes a status of HTTP or of gRPC.
+func IsRateLimit(status string) bool { return status == "429" || status == "grpc 8" }
 
 func (t *Total) add(other *Total) {
 	for outcome, n := range other.Outcomes {

@@ -2,7 +2,6 @@ package attempts
 
 import (
 	"cmp"
-	"strings"
 	"sync"
 
 	"whitewater/internal/evidence/attempt"
@@ -87,13 +86,9 @@ func (r *Recorder) Observe(one request.Record) {
 }
 
 func (r *Recorder) callOf(one request.Record) attempt.Call {
-	c := attempt.Call{Request: r.reader.ReadCall(one), Answer: cmp.Or(one.Status, "ok")}
+	c := attempt.Call{Request: r.reader.ReadCall(one)}
 	if values := request.ValuesOf(&one); len(values.Asked) > 0 {
 		c.Sum = values.Sum
-	}
-	if c.Error != "" {
-		_, answer, _ := strings.Cut(c.Error, " to "+one.To+" got ")
-		c.Answer = cmp.Or(answer, "no reply")
 	}
 	return c
 }

@@ -56,6 +56,15 @@ func answerTo(r request.Record, p request.Purpose, first bool) answer {
 	return served
 }
 
+// answerOfFailed returns [suite.Request.Answer] for a request that has not succeeded.
+func answerOfFailed(r request.Record) string {
+	hasStatus := r.Name != request.Connect && r.Outcome == request.Error && r.Status != ""
+	if hasStatus {
+		return r.Status
+	}
+	return "no reply"
+}
+
 // describe says how a request has ended, as in "`POST /jobs` to api got 503".
 func describe(r request.Record) string {
 	switch {

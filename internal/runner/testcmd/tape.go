@@ -1,6 +1,7 @@
 package testcmd
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"sync"
@@ -46,11 +47,14 @@ func (reader *Reader) ReadCall(r request.Record) suite.Request {
 	p := reader.purposes.of(r.Kind)
 	one := suite.Request{Name: r.Name, Writes: p.MayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
 	one.Removes = p.Removes
+	one.Answer = cmp.Or(r.Status, "ok")
 	if r.Outcome == request.Error || (r.Outcome != request.OK && r.IsAwaited()) {
+		one.Answer = answerOfFailed(r)
 		one.Error = describe(r)
 		one.Unsent = r.Name == request.Connect
 		one.Refused = r.Outcome != request.Error || protocols.Meaning(r) == request.Unavailable || serverError.MatchString(r.Status)
 	} else if text, blamesServer := suite.ErrorInside(request.ValuesOf(&r).Exchange, r.Name); text != "" {
+		one.Answer = text
 		one.Error = fmt.Sprintf("`%s` to %s got %s", r.Name, r.To, text)
 		one.Refused = blamesServer
 	}

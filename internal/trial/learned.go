@@ -43,6 +43,12 @@ func (l *learned) addSuite(commands runfolder.Commands) {
 	}
 }
 
+func (l *learned) setTests(tests []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.known.Tests = tests
+}
+
 func (l *learned) get() runner.Learned {
 	l.mu.Lock()
 	defer l.mu.Unlock()

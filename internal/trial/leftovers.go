@@ -72,7 +72,6 @@ func (q *inquiry) aimAt(ctx context.Context, try suite.Try, only string) (suite.
 	s := q.Spec.beside(p, ".study").withPurpose("a control run, to see whether a test only fails on its own old data", runfolder.Result{})
 	s.Experiment = &Experiment{Salt: mostStudies + 1, Patience: patience, Scope: suite.Scope{Aim: &try}}
 	s.OnlyTest = only
-	s.tests = q.trials.singles.known()
 	outcome, err := q.trials.runner.Run(ctx, s)
 	if ctx.Err() != nil || testcmd.IsUnfitSuite(err) {
 		err = nil

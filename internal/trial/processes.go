@@ -2,6 +2,7 @@ package trial
 
 import (
 	"context"
+	"slices"
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/suite"
@@ -55,7 +56,9 @@ func (r *Processes) options(s Spec) runner.Options {
 	o.Switch = s.Switch
 	o.StepPause = s.StepPause
 	o.Learned = r.learned.get()
-	o.Learned.Tests = s.tests
+	if s.Experiment != nil && s.OnlyTest == "" { // it learns the names from its own runs of the suite
+		o.Learned.Tests = nil
+	}
 	o.OnlyTest = s.OnlyTest
 	return o
 }
@@ -100,6 +103,12 @@ func readStudy(folder *runfolder.Folder) (Outcome, error) {
 	}
 	return Outcome{Study: written.Study}, nil
 }
+
+// KnowTests implements [Runner].
+func (r *Processes) KnowTests(tests []string) { r.learned.setTests(tests) }
+
+// KnowsTest implements [Runner].
+func (r *Processes) KnowsTest(test string) bool { return slices.Contains(r.learned.get().Tests, test) }
 
 // AtCheckpoint implements [Runner].
 func (r *Processes) AtCheckpoint(ctx context.Context, folder *runfolder.Folder, record *suite.Record) (runfolder.Result, error) {

@@ -4,35 +4,17 @@ import (
 	"context"
 	"os"
 	"slices"
-	"sync"
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runner/testcmd"
 )
 
-// singles has the tests that a command can run alone.
-type singles struct {
-	mu    sync.Mutex
-	tests []string
-}
-
-// KnowTests takes all tests of a suite from which single ones can be chosen.
-func (t *Trials) KnowTests(tests []string) {
-	t.singles.mu.Lock()
-	defer t.singles.mu.Unlock()
-	t.singles.tests = tests
-}
-
-func (s *singles) known() []string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.tests
-}
+// KnowTests is [Runner.KnowTests].
+func (t *Trials) KnowTests(tests []string) { t.runner.KnowTests(tests) }
 
 // runNarrowly makes a run with its Spec.OnlyTest, or else with the whole suite. That test may need data which another has made.
 func (t *Trials) runNarrowly(ctx context.Context, s Spec) (Outcome, error) {
-	s.tests = t.singles.known()
-	if slices.Contains(s.tests, s.OnlyTest) {
+	if t.runner.KnowsTest(s.OnlyTest) {
 		outcome, err := t.runner.Run(ctx, s)
 		if !testcmd.IsUnfitSuite(err) {
 			return outcome, err
@@ -46,7 +28,7 @@ func (t *Trials) runNarrowly(ctx context.Context, s Spec) (Outcome, error) {
 }
 
 func (q *inquiry) hasOneStuckTest() bool {
-	return q.needsStudy() && slices.Contains(q.trials.singles.known(), q.outcome.Need.Stuck.Test)
+	return q.needsStudy() && q.trials.runner.KnowsTest(q.outcome.Need.Stuck.Test)
 }
 
 // seekLeftoversAlone is seekLeftovers for a single test, which needs no study of the others.

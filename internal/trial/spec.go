@@ -30,7 +30,6 @@ type Spec struct {
 	NoStudy bool
 	// OnlyTest is all that the run needs of the suite. It gets the whole suite if that test cannot run alone on a new system.
 	OnlyTest string
-	tests    []string // see [runner.Learned]
 
 	// See [runner.Options] for these. Each may be nil.
 	Progress  func(stage.Progress)
@@ -85,6 +84,10 @@ type Runner interface {
 	AtCheckpoint(ctx context.Context, folder *runfolder.Folder, record *suite.Record) (runfolder.Result, error)
 	// Rejudge adds to the folder of a run what experiments have shown about the suite, and judges it again.
 	Rejudge(ctx context.Context, dir string, record suite.Record) (Outcome, error)
+	// KnowTests takes all tests of a suite from which single ones can be chosen.
+	KnowTests(tests []string)
+	// KnowsTest reports whether a test is one of those.
+	KnowsTest(test string) bool
 }
 
 // beside returns the spec for a run of another plan in a folder beside this one. Nobody watches it, and it gets no further rounds.

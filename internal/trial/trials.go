@@ -22,7 +22,6 @@ type Trials struct {
 
 	needs      needs
 	studied    studied
-	singles    singles
 	hasStarted atomic.Bool // in some run
 }
 

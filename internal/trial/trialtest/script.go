@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"os"
+	"slices"
+	"sync"
 
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
@@ -17,6 +19,9 @@ type Script struct {
 	// OnCheckpoint is only needed for a run that goes step by step.
 	OnCheckpoint func(*runfolder.Folder) runfolder.Result
 	OnRejudge    func(suite.Record) trial.Outcome // only needed if an outcome needs a study
+
+	mu    sync.Mutex
+	tests []string
 }
 
 // Run implements [trial.Runner]. It leaves a run folder with the result.
@@ -42,6 +47,20 @@ func (s *Script) AtCheckpoint(_ context.Context, folder *runfolder.Folder, _ *su
 // Rejudge implements [trial.Runner].
 func (s *Script) Rejudge(_ context.Context, _ string, record suite.Record) (trial.Outcome, error) {
 	return s.OnRejudge(record), nil
+}
+
+// KnowTests implements [trial.Runner].
+func (s *Script) KnowTests(tests []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.tests = tests
+}
+
+// KnowsTest implements [trial.Runner].
+func (s *Script) KnowsTest(test string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Contains(s.tests, test)
 }
 
 // Finding returns the outcome of a run with these findings.

@@ -56,17 +56,16 @@ type reached struct {
 }
 
 // requestsIn reads what faults at requests need. A run has that after each round.
-func requestsIn(folder *runfolder.Folder) (r reached, err error) {
+func requestsIn(folder *runfolder.Folder, commands runfolder.Commands) (r reached, err error) {
 	var requestsErr, servicesErr error
 	r.requests, requestsErr = folder.RequestTotals()
 	r.services, servicesErr = folder.Services()
-	commands, err := folder.Commands()
 	for _, x := range commands.Executions {
 		if x.Suite && x.Kind == runfolder.First && x.Outcome == runfolder.Succeeded {
 			r.suiteTime = time.Duration(x.To - x.From)
 		}
 	}
-	return r, errors.Join(requestsErr, servicesErr, err)
+	return r, errors.Join(requestsErr, servicesErr)
 }
 
 func reachedIn(dir string) (r reached, err error) {
@@ -74,7 +73,8 @@ func reachedIn(dir string) (r reached, err error) {
 	if err != nil {
 		return r, err
 	}
-	r, requestsErr := requestsIn(folder)
+	commands, commandsErr := folder.Commands()
+	r, requestsErr := requestsIn(folder, commands)
 	points, pointsErr := folder.Points()
 	for p := range points {
 		r.Points = append(r.Points, p.String())
@@ -86,7 +86,7 @@ func reachedIn(dir string) (r reached, err error) {
 	r.functions, functionsErr = folder.Functions()
 	r.printed, linesErr = novelty.Lines(folder)
 	r.Lines = slices.Sorted(maps.Keys(r.printed))
-	return r, errors.Join(pointsErr, err, linesErr, functionsErr, requestsErr)
+	return r, errors.Join(pointsErr, err, linesErr, functionsErr, requestsErr, commandsErr)
 }
 
 // learn adds what a run has reached, and returns the part that is new.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/evidence/steady"
 	"whitewater/internal/hunt/blindspot"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
@@ -171,8 +172,7 @@ func (h *Hunt) isOwn(i checklist.Item) bool {
 }
 
 // learnStarts takes the times of the services' starts from a run. The caller holds mu.
-func (l *listing) learnStarts(folder *runfolder.Folder, whole time.Duration) {
-	record, _ := runfolder.ReadSteady(folder) // without it, the estimates are only worse
+func (l *listing) learnStarts(record steady.Record, whole time.Duration) {
 	if l.stored.Starts == nil {
 		l.stored.Starts = map[string]time.Duration{}
 	}

@@ -136,8 +136,9 @@ func (r *listRun) abandon() {
 // conclude gives the driver a run that has ended.
 func (r *listRun) conclude(ran trial.Case) error {
 	h, folder := r.hunt, &runfolder.Folder{Dir: ran.Spec.Dir}
-	look, _, err := h.lookAt(folder, true)
-	if err != nil {
+	commands, commandsErr := h.commandsIn(folder)
+	look, lookErr := h.lookAt(folder, commands, true)
+	if err := errors.Join(commandsErr, lookErr); err != nil {
 		r.abandon()
 		return err
 	}
@@ -155,27 +156,33 @@ func (r *listRun) conclude(ran trial.Case) error {
 	return errors.Join(r.copy.End(ended, look, h.terms().Timing), h.saveList())
 }
 
-// lookAt reads a run for the driver, apart from its faults and its result.
-func (h *Hunt) lookAt(folder *runfolder.Folder, withRequests bool) (look listdriver.Look, commands runfolder.Commands, err error) {
+// commandsIn reads what the test commands of a run have done, without its secrets.
+func (h *Hunt) commandsIn(folder *runfolder.Folder) (runfolder.Commands, error) {
 	if err := runfolder.HideSecretsOfCommands(folder, h.system); err != nil {
-		return look, commands, err
+		return runfolder.Commands{}, err
 	}
-	commands, err = folder.Commands()
+	return folder.Commands()
+}
+
+// lookAt reads a run for the driver, apart from its faults and its result.
+func (h *Hunt) lookAt(folder *runfolder.Folder, commands runfolder.Commands, withRequests bool) (look listdriver.Look, err error) {
 	look.ChecksWrite = slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
 	look.Attempts = judge.Attempts(commands)
 	look.HasAllChecks = h.system.Has(system.NoLoad) || checksEachRound(commands)
-	if withRequests && err == nil {
+	if withRequests {
 		look.Source, err = h.survey(folder, commands)
 	}
-	return look, commands, err
+	return look, err
 }
 
 // nextSteps is called whenever the run has carried out its plan: see [runner.Options.Stepwise].
 func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan.Plan {
 	h := r.hunt
 	isChecking := r.copy != nil && r.copy.IsChecking()
-	reached, faults, took, roundErr := r.endRound(folder)
-	look, commands, lookErr := h.lookAt(folder, isChecking || r.copy == nil)
+	commands, commandsErr := h.commandsIn(folder)
+	reached, faults, took, roundErr := r.endRound(folder, commands)
+	steady, _ := runfolder.ReadSteady(folder) // without it, the estimates are only worse
+	look, lookErr := h.lookAt(folder, commands, isChecking || r.copy == nil)
 	look.Faults = faults
 	var judgeErr error
 	if isChecking {
@@ -187,13 +194,13 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 	if ctx.Err() != nil {
 		return nil
 	}
-	r.err = errors.Join(roundErr, lookErr, judgeErr)
+	r.err = errors.Join(commandsErr, roundErr, lookErr, judgeErr)
 	if r.err != nil {
 		return nil
 	}
 	r.noteRound(reached, faults, took)
 	if r.copy == nil || r.copy.OnlyTest() == "" {
-		h.list.learnStarts(folder, r.turn.length())
+		h.list.learnStarts(steady, r.turn.length())
 	}
 	terms := h.terms()
 	terms.IsLate = h.elapsed() >= h.o.For

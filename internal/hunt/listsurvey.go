@@ -22,7 +22,7 @@ func (h *Hunt) survey(folder *runfolder.Folder, commands runfolder.Commands) (ch
 	s.FollowCalls(baselineOf(sys, commands))
 	requestsErr := folder.EachRequest(s.Add)
 	s.End()
-	reached, reachedErr := requestsIn(folder)
+	reached, reachedErr := requestsIn(folder, commands)
 	source := checklist.Source{Drawer: drawer, Survey: s, Totals: reached.requests, WithForgotten: h.o.OnlyList}
 	for _, name := range slices.Sorted(maps.Keys(reached.services)) {
 		if reached.services[name].Completed {

@@ -63,11 +63,12 @@ func (c *course) carryOut(ctx context.Context, s trial.Spec) (trial.Case, error)
 // nextRound is called after each round that has ended well. It returns the plan with one more, or nil.
 func (c *course) nextRound(folder *runfolder.Folder) *plan.Plan {
 	h := c.hunt
-	reached, past, took, err := c.endRound(folder)
+	commands, commandsErr := folder.Commands()
+	reached, past, took, err := c.endRound(folder, commands)
 	mayGoOn := h.mayGoOn()
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err != nil { // the end of the run reads these files again, and reports that
+	if err != nil || commandsErr != nil { // the end of the run reads these files again, and reports that
 		return nil
 	}
 	c.noteRound(reached, past, took)
@@ -87,9 +88,9 @@ func (c *course) nextRound(folder *runfolder.Folder) *plan.Plan {
 }
 
 // endRound reads what the run has shown so far, and returns how long the round has taken.
-func (c *course) endRound(folder *runfolder.Folder) (_ reached, faults []check.Fault, took time.Duration, _ error) {
+func (c *course) endRound(folder *runfolder.Folder, commands runfolder.Commands) (_ reached, faults []check.Fault, took time.Duration, _ error) {
 	c.turn.started()
-	reached, reachedErr := requestsIn(folder)
+	reached, reachedErr := requestsIn(folder, commands)
 	past, pastErr := folder.Course()
 	took = min(time.Since(c.roundBegan), c.turn.sinceStarted())
 	c.roundBegan = time.Now()

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/plan"
 	"whitewater/internal/system"
 )
@@ -91,7 +92,7 @@ func some(names []string) string {
 	if len(names) <= most+1 {
 		return strings.Join(names, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	return phrase.AndMore(strings.Join(names[:most], ", "), len(names)-most)
 }
 
 // WithoutDisks gives the reason in the table of a plan without disk faults.

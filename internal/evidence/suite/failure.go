@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"whitewater/internal/base/phrase"
 )
 
 // Failure is one test that has failed. If the suite has left no report, one failure stands for all its output.
@@ -103,13 +105,11 @@ func Describe(all []Failure) string {
 	for _, f := range all[1:] {
 		others = append(others, f.Test)
 	}
-	switch {
-	case len(others) == 0:
+	if len(others) == 0 {
 		return all[0].String()
-	case len(others) > most:
-		return fmt.Sprintf("%s; so did %s and %d more", all[0], strings.Join(others[:most], ", "), len(others)-most)
 	}
-	return fmt.Sprintf("%s; so did %s", all[0], strings.Join(others, ", "))
+	named := strings.Join(others[:min(most, len(others))], ", ")
+	return fmt.Sprintf("%s; so did %s", all[0], phrase.AndMore(named, len(others)-most))
 }
 
 var (

@@ -52,10 +52,8 @@ func (m Manifest) known(kinds []string) []string {
 // some names the first of a list.
 func some(names []string) string {
 	const most = 3
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	}
-	return strings.Join(names, ", ")
+	named := strings.Join(names[:min(most, len(names))], ", ")
+	return phrase.AndMore(named, len(names)-most)
 }
 
 // identified reports whether the manifest says which programs have run. One of format 1 does not.

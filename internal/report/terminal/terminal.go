@@ -281,7 +281,8 @@ func (t *Terminal) draw(force bool) {
 	}
 	t.erase()
 	for _, l := range t.running {
-		text := fmt.Sprintf("%-7s %-26s %6.1fs  %6d ops  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.OK, l.progress.Phase, l.progress.Active())
+		done := fmt.Sprintf("%6d %-3s", l.progress.OK, phrase.Noun(l.progress.OK, "op"))
+		text := fmt.Sprintf("%-7s %-26s %6.1fs  %s  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), done, l.progress.Phase, l.progress.Active())
 		if l.progress.Outlook != "" { // it needs the room of the other columns
 			text = fmt.Sprintf("%-7s %s %.1fs  %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.Outlook)
 		}

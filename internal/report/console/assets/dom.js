@@ -27,3 +27,6 @@ export function once(button, act) {
     button.removeAttribute("aria-busy");
   };
 }
+
+/** counted returns a number with the words that agree with it, as in "1 heartbeat" and "2 heartbeats". */
+export const counted = (n, one, many) => `${n} ${n === 1 ? one : many}`;

@@ -1,6 +1,6 @@
 // One lane per node: its role now and in the last minute, its log, and what can be done to it. The last lane is the clients.
 
-import { element, once, set } from "./dom.js";
+import { counted, element, once, set } from "./dom.js";
 
 const span = 60; // seconds
 const words = { runs: "Runs", leader: "Leader", follower: "Follower", candidate: "Candidate", paused: "Paused", down: "Down", silent: "No answer" };
@@ -71,7 +71,7 @@ function row(parent, id, request) {
     const shown = Object.keys(numbers).filter((fact) => known?.includes(fact)).map((fact) => `${fact} ${numbers[fact]}`).join(" · ");
     set(facts, {}, shown && !runs(node.role) ? `last: ${shown}` : shown);
     const sent = node.role === "leader" && node.heartbeats;
-    set(rate, {}, sent ? `${sent.last_second} heartbeats/s, peak ${sent.peak}` : "");
+    set(rate, {}, sent ? `${counted(sent.last_second, "heartbeat", "heartbeats")}/s, peak ${sent.peak}` : "");
     buttons.forEach((show) => show(node.role, alone, node.member, actions));
     const ago = (time) => Math.max(0, (now - Date.parse(time)) / 1000);
     draw(lane, past.map((s, i) => [ago(s.from), i + 1 < past.length ? ago(past[i + 1].from) : 0, s.role, name(s)])
@@ -96,7 +96,8 @@ function clients(parent, request) {
     const whole = (seconds ?? []).filter((s) => s.unix < second); // the current one is not over
     const last = whole.filter((s) => s.unix >= second - 3), sum = (key) => last.reduce((total, s) => total + s[key], 0);
     const failed = sum("failed");
-    set(facts, {}, `${Math.round(sum("ok") / 3)} reads and writes a second${failed ? `, ${failed} failed just now` : ""}`);
+    const served = counted(Math.round(sum("ok") / 3), "read or write", "reads and writes");
+    set(facts, {}, `${served} a second${failed ? `, ${failed} failed just now` : ""}`);
     const most = Math.max(10, ...whole.map((s) => s.ok + s.failed));
     draw(lane, whole.map((s) => [now / 1000 - s.unix, Math.max(0, now / 1000 - s.unix - 0.8), s.ok ? "ok" : "failed", "", 100 * Math.max(s.ok || s.failed, 1) / most]));
   };

@@ -13,6 +13,9 @@ export async function unpack(text) {
 /** seconds converts the nanoseconds of the data. */
 export const seconds = (nanoseconds) => nanoseconds / 1e9;
 
+/** counted returns a number with the words that agree with it, as in "1 entry" and "2 entries". */
+export const counted = (n, one, many) => `${n} ${n === 1 ? one : many}`;
+
 /** lastBefore returns the index of the last item whose time is at most t, or -1. The items are sorted by that time. */
 export function lastBefore(items, t, time) {
   let low = 0, high = items.length;

@@ -1,7 +1,7 @@
 // The lanes: the faults, and for each node its role, its term, and the faults that touched it.
 
 import { area, chart, font } from "./chart.js";
-import { seconds } from "./data.js";
+import { counted, seconds } from "./data.js";
 
 const height = 28; // of a lane
 
@@ -137,7 +137,7 @@ export function lanes(parent, axis, run, colors) {
 
   return chart(parent, axis, {
     title: run.nodes.length ? "Nodes. Thick: leader. Thin: follower. Brown: candidate. Shaded: a fault touched the node" : "Faults and failures",
-    label: `${run.nodes.length ? `Lanes of ${run.nodes.length} nodes with roles and faults` : "Faults and failures"}. The list under “What happened” has the same in words.`,
+    label: `${run.nodes.length ? `Lanes of ${counted(run.nodes.length, "node", "nodes")} with roles and faults` : "Faults and failures"}. The list under “What happened” has the same in words.`,
     height: count * height + 4, colors, y: { range: [0, count] }, over: draw,
   });
 }

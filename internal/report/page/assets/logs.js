@@ -1,6 +1,6 @@
 // The logs of all processes, by time, with a filter.
 
-import { seconds } from "./data.js";
+import { counted, seconds } from "./data.js";
 
 const page = 300; // lines that are shown at once
 
@@ -47,7 +47,7 @@ export function logs(section, run, colors, follow) {
     if (found.length > shown) {
       const more = list.appendChild(document.createElement("li")).appendChild(document.createElement("button"));
       more.type = "button";
-      more.textContent = `Show more: ${found.length - shown} lines are left`;
+      more.textContent = `Show more: ${counted(found.length - shown, "line is", "lines are")} left`;
       more.addEventListener("click", () => {
         shown += 10 * page;
         fill();

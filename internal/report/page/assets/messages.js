@@ -4,7 +4,7 @@
 import { TimeAxis } from "./axis.js";
 import { area, chart, font } from "./chart.js";
 import { controls } from "./controls.js";
-import { formatTime, lastBefore, seconds } from "./data.js";
+import { counted, formatTime, lastBefore, seconds } from "./data.js";
 import { markFailure } from "./lanes.js";
 import { extent } from "./timeline.js";
 
@@ -19,7 +19,7 @@ export function brief({ method, reply, fields = {} }) {
     const answer = fields.VoteGranted ?? fields.Success;
     return answer === undefined ? `${method} reply` : answer ? (method === "RequestVote" ? "vote" : "ok") : method === "RequestVote" ? "no vote" : "rejected";
   }
-  if (method === "AppendEntries") return fields.Entries ? `${fields.Entries} ${fields.Entries === 1 ? "entry" : "entries"}` : "heartbeat";
+  if (method === "AppendEntries") return fields.Entries ? counted(fields.Entries, "entry", "entries") : "heartbeat";
   if (method === "RequestVote") return fields.PreVote ? "pre-vote?" : `vote? term ${fields.Term}`;
   return method;
 }

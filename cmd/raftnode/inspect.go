@@ -127,9 +127,9 @@ func printMembers(w io.Writer, r *storage.Report) {
 }
 
 func printSnapshot(w io.Writer, s storage.SnapshotReport) {
-	fmt.Fprintf(w, "%s: %d bytes, %s", s.File, s.Bytes, s.Use)
+	fmt.Fprintf(w, "%s: %d B, %s", s.File, s.Bytes, s.Use)
 	if !s.Meta.IsZero() {
-		fmt.Fprintf(w, ", at %v, %d bytes of data, checksum %08x", s.Meta.Position, s.Meta.Size, s.Meta.Checksum)
+		fmt.Fprintf(w, ", at %v, %d B of data, checksum %08x", s.Meta.Position, s.Meta.Size, s.Meta.Checksum)
 	}
 	if s.Configuration != nil {
 		fmt.Fprintf(w, ", configuration: %v", s.Configuration)
@@ -139,10 +139,10 @@ func printSnapshot(w io.Writer, s storage.SnapshotReport) {
 
 func printSegment(w io.Writer, s storage.SegmentReport) {
 	if s.Unused {
-		fmt.Fprintf(w, "%s: %d bytes, restored by a power loss; the next start removes it again\n", s.File, s.Bytes)
+		fmt.Fprintf(w, "%s: %d B, restored by a power loss; the next start removes it again\n", s.File, s.Bytes)
 		return
 	}
-	fmt.Fprintf(w, "%s: %d bytes, begins at index %d, batches: %d, entries: %d", s.File, s.Bytes, s.First, s.Batches, s.Entries)
+	fmt.Fprintf(w, "%s: %d B, begins at index %d, batches: %d, entries: %d", s.File, s.Bytes, s.First, s.Batches, s.Entries)
 	if s.Entries > 0 {
 		fmt.Fprintf(w, " (%v to %v)", s.Low, s.High)
 	}
@@ -167,7 +167,7 @@ func printVerdict(w io.Writer, r *storage.Report) {
 		}
 	}
 	if r.TornFile != "" {
-		fmt.Fprintf(w, "torn write: %d bytes of %s from offset %d; the next start removes them\n", r.TornSize, r.TornFile, r.TornAt)
+		fmt.Fprintf(w, "torn write: %d B of %s from offset %d; the next start removes it\n", r.TornSize, r.TornFile, r.TornAt)
 	}
 	for _, fault := range r.Faults {
 		file, err := filepath.Rel(r.Dir, fault.File)

@@ -104,7 +104,7 @@ func recoveredLine(dir string, r storage.Recovered) string {
 		}
 	}
 	if r.TornBytes > 0 {
-		line += fmt.Sprintf("; removed an unfinished write of %d bytes from %s", r.TornBytes, r.TornFile)
+		line += fmt.Sprintf("; removed an unfinished write of %d B from %s", r.TornBytes, r.TornFile)
 	}
 	return line
 }

@@ -85,7 +85,7 @@ func (c Command) Encode() []byte {
 // decodeCommand decodes a command that Encode encoded. Key and Value share memory with data.
 func decodeCommand(data []byte) (Command, error) {
 	if len(data) < 3 {
-		return Command{}, fmt.Errorf("%w: it has only %d bytes", ErrBadCommand, len(data))
+		return Command{}, fmt.Errorf("%w: it has only %d B", ErrBadCommand, len(data))
 	}
 	if err := (Versions{}).CheckCommand(data); err != nil {
 		return Command{}, fmt.Errorf("%w: %w", ErrBadCommand, err)
@@ -101,7 +101,7 @@ func decodeCommand(data []byte) (Command, error) {
 		*field, rest = v, rest[n:]
 	}
 	if keyLen > uint64(len(rest)) {
-		return Command{}, fmt.Errorf("%w: the key has %d bytes, but only %d follow", ErrBadCommand, keyLen, len(rest))
+		return Command{}, fmt.Errorf("%w: the key has %d B, but the rest has only %d", ErrBadCommand, keyLen, len(rest))
 	}
 	c.Key, c.Value = rest[:keyLen:keyLen], rest[keyLen:]
 	return c, c.check()

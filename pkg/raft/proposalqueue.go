@@ -46,7 +46,7 @@ func (r *Replica) appendQueuedLocked(now time.Time) {
 	out := r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output {
 		_, out, refusal := n.Propose(now, q.commands...)
 		if refusal != nil {
-			out.Err = fmt.Errorf("append %d admitted commands: %w", len(q.commands), refusal)
+			out.Err = fmt.Errorf("append the admitted commands (%d): %w", len(q.commands), refusal)
 		}
 		return out
 	})

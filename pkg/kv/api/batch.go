@@ -103,7 +103,7 @@ func ParseReplies(block []byte, count int) ([]Reply, error) {
 		}
 	}
 	if r.short || len(r.rest) > 0 {
-		return nil, fmt.Errorf("%w: it does not have %d replies", ErrBadBatch, count)
+		return nil, fmt.Errorf("%w: the number of its replies is not %d", ErrBadBatch, count)
 	}
 	return replies, nil
 }

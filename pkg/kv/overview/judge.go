@@ -85,8 +85,11 @@ func (c *Cluster) whyNoQuorum() string {
 		voters++
 	}
 	need := fmt.Sprintf("%d of %d voters must answer", voters/2+1, voters)
-	if c.Joint {
+	switch {
+	case c.Joint:
 		need = "majorities of the old and of the new voters must answer"
+	case voters == 1:
+		need = "the only voter must answer"
 	}
 	return fmt.Sprintf("There is no quorum: %s, and only %s can be reached. Start or reconnect %s.",
 		need, cmp.Or(strings.Join(answering, ", "), "none"), strings.Join(silent, " or "))

@@ -103,7 +103,7 @@ func (v view) Headline() string {
 	case v.Stall() != nil:
 		return fmt.Sprintf("Leader %s commits nothing, so writes fail", v.Leader)
 	case answering < len(v.Nodes):
-		return fmt.Sprintf("Leader %s, %d of %d nodes answer", v.Leader, answering, len(v.Nodes))
+		return fmt.Sprintf("Leader %s, answers from %d of %d nodes", v.Leader, answering, len(v.Nodes))
 	case len(v.Nodes) == 1:
 		return fmt.Sprintf("Leader %s, the only node", v.Leader)
 	}

@@ -26,7 +26,7 @@ func ParsePlan(text []byte) (Plan, error) {
 func (p Plan) Validate() error {
 	nodes := p.Nodes + p.Spares
 	if p.Nodes < 1 || p.Spares < 0 || nodes > maxNodes {
-		return fmt.Errorf("plan: %d nodes and %d spares: use at least one node, and at most %d together", p.Nodes, p.Spares, maxNodes)
+		return fmt.Errorf("plan: %s and %s: use at least one node, and at most %d together", counted(p.Nodes, "node"), counted(p.Spares, "spare"), maxNodes)
 	}
 	for i, r := range p.Requests {
 		if r.Client < 0 || r.Client >= p.Clients || !slices.Contains(requestKinds, r.Kind) {

@@ -33,7 +33,7 @@ func (p Plan) String() string {
 const fewRequests = 8
 
 // counted returns "1 node" or "2 nodes". The simulator may import nothing of the harness, so it cannot use package phrase.
-func counted(n int, what string) string {
+func counted[N int | int64 | uint64](n N, what string) string {
 	if n == 1 {
 		return "1 " + what
 	}
@@ -62,14 +62,14 @@ func (p Plan) settings() []string {
 	share(p.Disk.Stall, "stalled")
 	t := p.Tuning
 	say(t.SnapshotEntries != 0, "entries between snapshots: %d", t.SnapshotEntries)
-	say(t.SnapshotBytes != 0, "a snapshot each %d bytes", t.SnapshotBytes)
+	say(t.SnapshotBytes != 0, "a snapshot each %s", counted(t.SnapshotBytes, "byte"))
 	say(t.SnapshotKeep != 0, "entries kept below a snapshot: %d", max(0, t.SnapshotKeep))
-	say(t.ChunkBytes != 0, "chunks of %d bytes", t.ChunkBytes)
-	say(t.SegmentBytes != 0, "segments of %d bytes", t.SegmentBytes)
+	say(t.ChunkBytes != 0, "chunks of %s", counted(t.ChunkBytes, "byte"))
+	say(t.SegmentBytes != 0, "segments of %s", counted(t.SegmentBytes, "byte"))
 	say(t.MaxBatch != 0, "batches of %d", t.MaxBatch)
-	say(t.MaxPendingBytes != 0, "at most %d bytes of proposals", t.MaxPendingBytes)
-	say(t.LogMemoryBytes != 0, "%d bytes of the log in memory", t.LogMemoryBytes)
-	say(t.MinFreeBytes != 0, "%d bytes kept free", t.MinFreeBytes)
+	say(t.MaxPendingBytes != 0, "at most %s of proposals", counted(t.MaxPendingBytes, "byte"))
+	say(t.LogMemoryBytes != 0, "%s of the log in memory", counted(t.LogMemoryBytes, "byte"))
+	say(t.MinFreeBytes != 0, "%s kept free", counted(t.MinFreeBytes, "byte"))
 	say(t.MaxInflight != 0, "batches in flight: %d", t.MaxInflight)
 	say(t.SnapshotSenders != 0, "snapshots sent at once: %d", t.SnapshotSenders)
 	say(t.ApplyLatency != 0, "applying takes up to %v", t.ApplyLatency)
@@ -93,7 +93,7 @@ func (p Plan) requestsInShort() string {
 	}
 	slices.Sort(kinds)
 	first, last := p.Requests[0].At, p.Requests[len(p.Requests)-1].At
-	return fmt.Sprintf("%d requests from %v to %v on %s: %s", len(p.Requests), first, last, counted(len(keys), "key"), strings.Join(kinds, ", "))
+	return fmt.Sprintf("%s from %v to %v on %s: %s", counted(len(p.Requests), "request"), first, last, counted(len(keys), "key"), strings.Join(kinds, ", "))
 }
 
 // String says what the fault does.

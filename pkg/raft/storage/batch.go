@@ -157,7 +157,7 @@ func decodeBatch(b []byte, to records) error {
 		kind := recordType(rest[4])
 		rest = rest[recordHeadBytes:]
 		if uint64(length) > uint64(len(rest)) || length > maxRecordBytes {
-			return fmt.Errorf("record of %d bytes, but the batch has only %d more", length, len(rest))
+			return fmt.Errorf("record of %d B, but the batch has only %d more", length, len(rest))
 		}
 		if err := decodeRecord(kind, rest[:length:length], to); err != nil {
 			return err
@@ -174,7 +174,7 @@ func decodeRecord(kind recordType, p []byte, to records) error {
 	switch kind {
 	case recordState:
 		if len(p) < stateHeadBytes || len(p) > stateHeadBytes+maxNameBytes {
-			return fmt.Errorf("hard state record has an invalid length of %d bytes", len(p))
+			return fmt.Errorf("hard state record has an invalid length of %d B", len(p))
 		}
 		return to.addState(protocol.HardState{
 			Term:     protocol.Term(binary.BigEndian.Uint64(p)),
@@ -182,7 +182,7 @@ func decodeRecord(kind recordType, p []byte, to records) error {
 		})
 	case recordEntry:
 		if len(p) < entryHeadBytes {
-			return fmt.Errorf("entry record has an invalid length of %d bytes", len(p))
+			return fmt.Errorf("entry record has an invalid length of %d B", len(p))
 		}
 		e := protocol.Entry{
 			Index: protocol.Index(binary.BigEndian.Uint64(p)),
@@ -196,7 +196,7 @@ func decodeRecord(kind recordType, p []byte, to records) error {
 		return to.addEntry(e)
 	case recordBase:
 		if len(p) < baseHeadBytes || len(p) > baseHeadBytes+protocol.MaxConfigurationBytes || p[44] > 1 {
-			return fmt.Errorf("invalid base record of %d bytes", len(p))
+			return fmt.Errorf("invalid base record of %d B", len(p))
 		}
 		return to.addBase(decodeBase(p))
 	}

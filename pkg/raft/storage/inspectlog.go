@@ -144,7 +144,7 @@ func (t *tally) addBase(b base) error {
 	if text := b.snapshot.Configuration; text != "" {
 		members = "configuration: " + parseConfiguration(b.snapshot.Position, []byte(text)).String()
 	}
-	t.show("%s up to %v, newest snapshot at %v (%d bytes, checksum %08x), %s",
+	t.show("%s up to %v, newest snapshot at %v (%d B, checksum %08x), %s",
 		verb, b.compacted, b.snapshot.Position, b.snapshot.Size, b.snapshot.Checksum, members)
 	return nil
 }
@@ -158,7 +158,7 @@ func (t *tally) addEntry(e protocol.Entry) error {
 	if e.Index >= s.High.Index {
 		s.High = e.Position()
 	}
-	const line = "entry %d of term %d, %v, %d bytes, checksum %08x"
+	const line = "entry %d of term %d, %v, %d B, checksum %08x"
 	if e.Kind != protocol.EntryConfiguration {
 		t.show(line, e.Index, e.Term, e.Kind, len(e.Data), e.Checksum())
 		return nil

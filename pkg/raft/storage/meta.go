@@ -34,7 +34,7 @@ func (m meta) checksum() uint32 {
 func (m meta) directoryID() (directoryID, error) {
 	var d directoryID
 	if hex.DecodedLen(len(m.Directory)) != len(d) {
-		return d, fmt.Errorf("directory id %w: %d hex digits, not %d", errDamaged, len(m.Directory), hex.EncodedLen(len(d)))
+		return d, fmt.Errorf("directory id %w: its length is %d, not %d hex digits", errDamaged, len(m.Directory), hex.EncodedLen(len(d)))
 	}
 	if _, err := hex.Decode(d[:], []byte(m.Directory)); err != nil {
 		return d, fmt.Errorf("directory id %w: %w", errDamaged, err)

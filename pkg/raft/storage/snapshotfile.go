@@ -84,7 +84,7 @@ func parseSnapHeader(b []byte, d directoryID) (m protocol.SnapshotMeta, err erro
 		return m, versionError(uint64(v))
 	}
 	if block := binary.BigEndian.Uint32(b[12:]); block != snapBlockBytes {
-		return m, fmt.Errorf("snapshot header %w: blocks of %d bytes", errDamaged, block)
+		return m, fmt.Errorf("snapshot header %w: blocks of %d B", errDamaged, block)
 	}
 	if got := directoryID(b[16:32]); got != d {
 		return m, fmt.Errorf("snapshot header %w: it belongs to directory %v, not %v", errDamaged, got, d)

@@ -26,7 +26,7 @@ func (l *Log) OpenSnapshot(meta protocol.SnapshotMeta) (SnapshotReader, error) {
 	one := s.findLocked(meta)
 	if one == nil || s.closed {
 		s.mu.Unlock()
-		return nil, fmt.Errorf("%w: at %v, %d bytes, checksum %08x", ErrNoSnapshot, meta.Position, meta.Size, meta.Checksum)
+		return nil, fmt.Errorf("%w: at %v, %d B, checksum %08x", ErrNoSnapshot, meta.Position, meta.Size, meta.Checksum)
 	}
 	one.readers++ // from now on the file is not removed
 	s.mu.Unlock()

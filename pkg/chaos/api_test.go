@@ -361,7 +361,7 @@ func TestClient_WrongNumberOfResults(t *testing.T) {
 		defer other.Close()
 		client := NewClient(other.URL)
 		defer client.Close()
-		if _, err := client.Apply(t.Context(), Reset{}); err == nil || !strings.Contains(err.Error(), "results for 1 changes") {
+		if _, err := client.Apply(t.Context(), Reset{}); err == nil || !strings.Contains(err.Error(), "the number of results is ") {
 			t.Errorf("response %s: got %v", body, err)
 		}
 	}

@@ -80,7 +80,7 @@ func (c *Client) Apply(ctx context.Context, changes ...Change) (Applied, error) 
 		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: response: %w", err)
 	}
 	if len(a.Results) != len(changes) {
-		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: got %d results for %d changes: check that the server is a chaosproxy", len(a.Results), len(changes))
+		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: the number of results is %d, not %d: check that the server is a chaosproxy", len(a.Results), len(changes))
 	}
 	done.At = a.At
 	for i, result := range a.Results {

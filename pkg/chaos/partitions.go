@@ -36,7 +36,7 @@ func (s *state) expandPartition(p *Partition) error {
 	var err error
 	if p.Shape == ShapeRing {
 		if p.Nodes, err = s.expand("nodes", p.Nodes); err == nil && len(p.Nodes) < smallestRing {
-			err = invalidf("nodes: in a ring of %d nodes all are neighbours; name at least %d", len(p.Nodes), smallestRing)
+			err = invalidf("nodes: in a ring of %d all are neighbours; name at least %d nodes", len(p.Nodes), smallestRing)
 		}
 		return err
 	}

@@ -82,5 +82,5 @@ func (k *tail) String() string {
 	if k.dropped == 0 {
 		return k.text.String()
 	}
-	return "(" + strconv.Itoa(k.dropped) + " lines before)\n" + k.text.String()
+	return "(lines before: " + strconv.Itoa(k.dropped) + ")\n" + k.text.String()
 }

@@ -149,7 +149,7 @@ func (s *Splicer) TakeBack() ([]byte, error) {
 		switch {
 		case errors.Is(err, unix.EINTR):
 		case err != nil:
-			return nil, fmt.Errorf("take %d bytes back from a pipe: %w", s.pipe.held, err)
+			return nil, fmt.Errorf("take %d B back from a pipe: %w", s.pipe.held, err)
 		default:
 			got += n
 		}

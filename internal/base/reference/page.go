@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"os"
 	"strings"
+
+	"whitewater/internal/base/phrase"
 )
 
 const (
@@ -28,7 +30,7 @@ func Page(path string, blocks map[string]string, update bool) error {
 		text = before + begins + block + blockEnds + after
 	}
 	if n := strings.Count(text, blockBegins); n != len(blocks) {
-		return fmt.Errorf("%s has %d generated blocks, but the code makes %d: remove the others, and close each block", path, n, len(blocks))
+		return fmt.Errorf("%s has %s, but the code makes %d: remove the others, and close each block", path, phrase.Count(n, "generated block"), len(blocks))
 	}
 	return File(path, text, update)
 }

@@ -56,14 +56,14 @@ func compareCounts(r *check.Result, node, peer, counter string, received float64
 		return
 	}
 	if more := received - sent.counted; more > sent.uncounted {
-		r.Fail(mono, node, "%s counted %.0f heartbeats to %s, but %s received %.0f: that is %.0f more, and only %.0f can have been sent after the last scrape of a process",
-			node, sent.counted, peer, counter, received, more, sent.uncounted)
+		r.Fail(mono, node, "%s counted %.0f %s to %s, but %s received %.0f: that is %.0f more, and only %.0f can have been sent after the last scrape of a process",
+			node, sent.counted, phrase.Noun(int64(sent.counted), "heartbeat"), peer, counter, received, more, sent.uncounted)
 	}
 	ended := connectionsEnded(proxy, node+"->"+peer)
 	allowed := 3 + 2*ended + sent.later
 	if fewer := sent.counted - received; fewer > allowed {
-		r.Fail(mono, node, "%s counted %.0f heartbeats to %s, but %s received %.0f: that is %.0f fewer, and only %.0f can have been lost in %.0f ended connections or counted later",
-			node, sent.counted, peer, counter, received, fewer, allowed, ended)
+		r.Fail(mono, node, "%s counted %.0f heartbeats to %s, but %s received %.0f: that is %.0f fewer, and only %.0f can have been lost in %s or counted later",
+			node, sent.counted, peer, counter, received, fewer, allowed, phrase.Count(int64(ended), "ended connection"))
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/pkg/harness/record"
 )
 
@@ -140,7 +141,7 @@ func decodeEvent(line []byte) (Event, error) {
 	switch e.Event {
 	case EventAppend, EventCommit, EventApply:
 		if e.First == 0 || e.Last < e.First || uint64(len(e.Entries)) != e.Last-e.First+1 {
-			return Event{}, fmt.Errorf("%s of entries %d to %d has %d entries", e.Event, e.First, e.Last, len(e.Entries))
+			return Event{}, fmt.Errorf("%s of entries %d to %d has %s", e.Event, e.First, e.Last, phrase.Count(len(e.Entries), "entry"))
 		}
 	case EventSnapshot, EventInstall:
 		if e.Last == 0 || e.First > e.Last {

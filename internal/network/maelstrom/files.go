@@ -54,5 +54,5 @@ func receiveFiles(conn net.Conn) (files []*os.File, err error) {
 	for _, file := range files {
 		err = errors.Join(err, file.Close())
 	}
-	return nil, errors.Join(fmt.Errorf("%d files have come", len(files)), err)
+	return nil, errors.Join(fmt.Errorf("the wrong number of files has come: %d", len(files)), err)
 }

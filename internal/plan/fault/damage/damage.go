@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/phrase"
 )
 
 // Spec says what to do to one file.
@@ -133,7 +135,7 @@ func (f file) shorten(rank int64) (Done, error) {
 	if err != nil {
 		return Done{}, err
 	}
-	done := Done{File: f.name, Bytes: f.data - rank, Text: fmt.Sprintf("%s was cut from %d to %d bytes", f.name, f.size, at[0])}
+	done := Done{File: f.name, Bytes: f.data - rank, Text: fmt.Sprintf("%s was cut from %d to %s", f.name, f.size, phrase.Count(at[0], "byte"))}
 	return done, f.change(func(out *os.File) error { return out.Truncate(at[0]) })
 }
 

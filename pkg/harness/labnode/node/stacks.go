@@ -48,7 +48,9 @@ func waits(dump, folder string) string {
 		}
 		words = append(words, text)
 	}
-	if more := len(places) - maxPlaces; more > 0 {
+	if more := len(places) - maxPlaces; more == 1 {
+		words = append(words, "1 more place in stdout.log")
+	} else if more > 1 {
 		words = append(words, fmt.Sprintf("%d more places in stdout.log", more))
 	}
 	return "Its goroutines: " + strings.Join(words, "; ")

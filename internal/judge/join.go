@@ -78,8 +78,11 @@ func merge(first *check.Finding, f check.Finding, news bool) {
 	first.Nodes = check.WithNode(first.Nodes, f.Node)
 	switch f.Check {
 	case plan.FindExit:
-		first.Later, first.More = append(first.Later, f.When), append(first.More, f)
+		addLater(first, f)
 		addEvidence(first, "and again after a restart: "+f.Summary)
+	case plan.FindRestart:
+		addLater(first, f)
+		addEvidence(first, "and later: "+f.Summary)
 	case plan.FindOutput:
 		if n := len(first.Evidence); n < mostAlarmsShown || news && n < mostAlarmKinds {
 			first.Evidence, first.More = append(first.Evidence, f.Evidence...), append(first.More, f)
@@ -89,6 +92,12 @@ func merge(first *check.Finding, f check.Finding, news bool) {
 	default:
 		addEvidence(first, "and later: "+f.Summary)
 	}
+}
+
+// addLater keeps a later finding whole, because it may have another cause. A known finding then accepts only its own.
+func addLater(first *check.Finding, later check.Finding) {
+	first.Later = append(first.Later, later.When)
+	first.More = append(first.More, later)
 }
 
 func addEvidence(f *check.Finding, lines ...string) {

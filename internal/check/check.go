@@ -27,7 +27,7 @@ type Finding struct {
 	Verdict  Verdict  `json:"verdict"`
 	Summary  string   `json:"summary"`            // one line
 	When     int64    `json:"when,omitempty"`     // CLOCK_MONOTONIC nanoseconds of the earliest failure; 0: it has no single moment
-	Later    []int64  `json:"later,omitempty"`    // times of the node's later exits, or of later doubled writes
+	Later    []int64  `json:"later,omitempty"`    // times of the node's later exits, or of later failed restarts or doubled writes
 	Node     string   `json:"node,omitempty"`     // the node that failed, if the failure belongs to one node
 	Evidence []string `json:"evidence,omitempty"` // one line each
 	Notes    []string `json:"notes,omitempty"`    // what the reader of a pass should know, although it breaks no promise
@@ -56,10 +56,11 @@ type Finding struct {
 	Nodes    []string  `json:"nodes,omitempty"`    // all nodes with a failure, sorted
 	Place    Place     `json:"place,omitzero"`     // of the earliest failure
 	Said     string    `json:"said,omitempty"`     // the system's own words, such as the message of a panic
+	Above    string    `json:"above,omitempty"`    // the error above Said, if that is only a hint
 	Then     string    `json:"then,omitempty"`     // the last crash that followed from Said
 	What     string    `json:"what,omitempty"`     // Summary without the time and the kind at its beginning; "": it begins with neither
 	Property string    `json:"property,omitempty"` // what a failed [Check] demands. If it is set, the first line of Evidence says so
-	More     []Finding `json:"more,omitempty"`     // the node's further exits or alarms, which may have other causes
+	More     []Finding `json:"more,omitempty"`     // further exits, alarms or failed restarts, which may have other causes
 	// Gists has, for a test command, each distinct way in which it or one of its tests has failed, without the values.
 	Gists []string `json:"gists,omitempty"`
 	// Wordings tells apart the failures that share a gist. Older runs have none.

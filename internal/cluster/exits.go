@@ -58,7 +58,7 @@ func (r *roster) noteRestart(n *Node, end host.End, o *Options) bool {
 func (n *Node) exit(end host.End) Exit {
 	exit := Exit{
 		Node: n.ID, Mono: record.Monotonic(), Clean: end.Code == 0, Code: end.ShellCode(), DiskFailed: n.owner.diskFailed,
-		How: end.Text, Said: end.Said, Frame: end.Frame, Then: end.Then, Stdout: end.Stdout, Last: end.Last,
+		How: end.Text, Said: end.Said, Above: end.Above, Frame: end.Frame, Then: end.Then, Stdout: end.Stdout, Last: end.Last,
 	}
 	if disk := n.owner.disk; disk != nil && disk.Failed() > n.owner.failedBefore {
 		exit.DiskFailed = true

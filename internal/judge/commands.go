@@ -113,9 +113,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		} else {
 			f.Summary = fmt.Sprintf("%s (%s, %s)", x.Said, x, x.How)
 		}
-		if cause := crash.AboveHint(x.Last, x.Said); cause != "" { // the hint stays, because users' patterns may match it
-			f.Summary = cause + phrase.BeforeHint + f.Summary
-		}
+		f.Summary = phrase.WithError(crash.AboveHint(x.Last, x.Said), f.Summary) // the hint stays, because users' patterns may match it
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()
 			f.Summary = fmt.Sprintf("%s (%s, %s)", f.Said, x, wrong.whyWrong())

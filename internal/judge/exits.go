@@ -22,6 +22,7 @@ type exits struct {
 func (x *exits) findings() (all []check.Finding) {
 	for _, e := range x.unsupervised() {
 		f := crashFinding(plan.FindExit, e.Node, e.Said, check.Place{Code: e.Frame})
+		f.Above = e.Above
 		f.Then = e.Then
 		f.When, f.Summary = e.Mono, fmt.Sprintf("%s exited by itself: %s", e.Node, e.How)
 		if e.OutOfMemory {

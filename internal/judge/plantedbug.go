@@ -66,7 +66,7 @@ func (b *plantedBug) canFail(name string, findings []check.Finding) bool {
 
 // expected reports whether f is a failure that the scenario expects.
 func expected(x *plan.ExpectFail, f check.Finding) bool {
-	wordings := []string{f.Summary, f.FormerSummary, phrase.AsFormerly(f.Summary)}
+	wordings := append(phrase.Wordings(f.Summary), f.FormerSummary)
 	says := slices.ContainsFunc(wordings, func(text string) bool { return strings.Contains(text, x.Saying) })
 	return f.Verdict == check.Fail && namesCheckOf(x, f) && says
 }

@@ -20,6 +20,7 @@ func (ps *problems) findings() (all []check.Finding) {
 			continue
 		}
 		f := check.Finding{Check: p.Where, Verdict: check.Fail, Summary: p.Text, When: p.When, Since: p.Since, Kind: p.About, Place: p.Place, Said: p.Said}
+		f.Above = p.Above
 		f.Then = p.Then
 		if p.Node != "" {
 			f.Nodes = []string{p.Node}

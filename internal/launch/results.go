@@ -45,7 +45,7 @@ func (s *Launcher) notRun(one Scenario, dir string, err error) (runfolder.Result
 	result.Summary = "not run: " + err.Error()
 	if s.sweeps() {
 		if ended, ok := errors.AsType[*crash.Exit](err); ok && ended.Said != "" { // keep only the node's own error message
-			result.Summary = "not run: " + ended.Said
+			result.Summary = "not run: " + ended.Words()
 		}
 		return result, nil
 	}

@@ -35,6 +35,7 @@ type Problem struct {
 	Node  string      `json:"node,omitempty"`
 	Place check.Place `json:"place,omitzero"`
 	Said  string      `json:"said,omitempty"`
+	Above string      `json:"above,omitempty"`
 	Then  string      `json:"then,omitempty"`
 
 	Stdout string `json:"stdout,omitempty"` // see [record.Exit.Stdout]

@@ -37,7 +37,7 @@ func childMain([]string) error {
 		_, last.Settings = errors.AsType[*cluster.SettingsError](err)
 		last.Unfit = testcmd.IsUnfitSuite(err)
 		last.Err = err.Error()
-		last.Said = problemOf(plan.FindStart, err).Said
+		last.Said = wordsOfExit(err)
 	}
 	tell(parent, last)
 	if last.Held {

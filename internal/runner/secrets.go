@@ -7,7 +7,6 @@ import (
 	"whitewater/internal/base/secret"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/crash"
-	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 )
@@ -22,7 +21,7 @@ func hideSecrets(folder *runfolder.Folder, sys *system.System, err error) error 
 		return err
 	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
-		return cluster.NewSettingsError(&crash.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(problemOf(plan.FindStart, err).Said)})
+		return cluster.NewSettingsError(&crash.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(wordsOfExit(err))})
 	}
 	return errors.New(hider.Hide(err.Error()))
 }

@@ -55,7 +55,8 @@ func isPartOf(effects, all []string) bool {
 // Is reports whether a symptom has just this identity. One from an older folder has no key, and still stands for all of its broad cause.
 func (s Symptom) Is(f Identity) bool {
 	isOlder := f.Key == "" && (s.Broad == f.Cause || s.Former == f.Cause)
-	return s.Cause == f.Cause || s.Key == f.Key || isOlder
+	isOnlyItsHint := s.isNamedByError && s.Former == f.Cause
+	return s.Cause == f.Cause || s.Key == f.Key || isOlder || isOnlyItsHint
 }
 
 // MayBe is like Is, but also accepts a failure of the same check. One bug shows as different kinds of wrong answers, or as none.

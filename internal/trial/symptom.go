@@ -27,6 +27,8 @@ type Symptom struct {
 	gists      []string
 	wordings   []check.Wording
 	formerGist string
+
+	isNamedByError bool // Former has only the hint below that error
 }
 
 // How much a symptom tells about its bug, the most first.
@@ -62,11 +64,8 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 		var distinct []Symptom
 		for _, one := range append([]check.Finding{f}, f.More...) {
 			s := SymptomOf(one)
-			s.Shown = max(f.When, f.Seen)
-			isSame := func(other Symptom) bool {
-				return other.Cause == s.Cause && (one.Kind != check.KindCrash || slices.Equal(other.wordings, s.wordings))
-			}
-			if !slices.ContainsFunc(distinct, isSame) {
+			s.Shown = shownAt(f, one)
+			if !slices.ContainsFunc(distinct, func(other Symptom) bool { return other.Cause == s.Cause }) {
 				distinct = append(distinct, s)
 			}
 		}
@@ -74,6 +73,15 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 	}
 	slices.SortStableFunc(all, func(a, b Symptom) int { return cmp.Compare(a.Tells(), b.Tells()) })
 	return all
+}
+
+// shownAt returns when one of the failures of a finding came to light. Older folders have a time only for the first.
+func shownAt(first, one check.Finding) int64 {
+	earliest := max(first.When, first.Seen)
+	if earliest == 0 {
+		return 0
+	}
+	return max(earliest, one.When, one.Seen)
 }
 
 // SymptomOf describes a finding, whatever its verdict is.
@@ -93,20 +101,29 @@ func SymptomOf(f check.Finding) Symptom {
 		}
 	}
 	s.gists = gistsOf(f, s.Identity)
-	s.wordings = wordingsOf(f, s.gists)
+	s.wordings = f.Wordings
 	s.formerGist = f.FormerGist
+	if f.Kind == check.KindCrash && f.Above != "" {
+		s.nameByError(f.Above)
+	}
 	return s
 }
 
-// wordingsOf adds its error to an exit that is named by a hint. A known finding would otherwise accept all errors with that hint.
-func wordingsOf(f check.Finding, gists []string) []check.Wording {
-	cause := phrase.CauseBefore(f.Said, f.Summary)
-	if f.Kind != check.KindCrash || cause == "" {
-		return f.Wordings
+// nameByError puts its error into the names of an exit whose last words are only a hint. Many errors can have the same hint.
+// The gist stays, so that the known findings of earlier releases still match.
+func (s *Symptom) nameByError(above string) {
+	above = phrase.Cut(phrase.Kind(above), maxMessage)
+	withError := func(name string) string {
+		return runfolder.CrashCause + phrase.WithError(above, strings.TrimPrefix(name, runfolder.CrashCause))
 	}
-	cause = phrase.WithoutValues(phrase.Kind(cause))
-	text := runfolder.CrashCause + cause + phrase.BeforeHint + strings.TrimPrefix(gists[0], runfolder.CrashCause)
-	return []check.Wording{{Gist: gists[0], Text: text}}
+	s.Former = s.Cause
+	s.isNamedByError = true
+	if s.Key == s.Cause {
+		s.Key = withError(s.Key)
+	}
+	s.Cause = withError(s.Cause)
+	s.Broad = withError(s.Broad)
+	s.wordings = []check.Wording{{Gist: s.gists[0], Text: phrase.WithoutValues(s.Broad)}}
 }
 
 // summaryOf shortens that of a finding. It keeps the end of an excuse, which says what to do.

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/phrase"
 )
 
 const (
@@ -24,11 +26,15 @@ type Exit struct {
 	Said  string // the headline of the cause, or else the last line that the process printed; see [LastMessage]
 	Frame string // see Cause.Frame
 
+	Above  string // the error above Said, if that is only a hint; see [AboveHint]
 	Then   string // see Cause.Then
 	Stdout string // the last line of the standard output, if Said is from the standard error and no cause is known
 }
 
 func (e *Exit) Error() string { return e.Text }
+
+// Words returns Said, with its error if it is only a hint.
+func (e *Exit) Words() string { return phrase.WithError(e.Above, e.Said) }
 
 // Tail returns the last lines of a file that begin at or after the byte "from". It reads at most 1 MiB, and shortens long lines.
 func Tail(path string, from int64) (lines []string, err error) {

@@ -109,8 +109,5 @@ func hasIndent(line string) bool {
 // WithCause puts the error in front of a quote that is only a hint below it. The quote stays: it may be the reason below a heading
 // after all, and users' patterns may match it.
 func WithCause(lines []string, quote string) string {
-	if cause := AboveHint(lines, quote); cause != "" {
-		return cause + phrase.BeforeHint + quote
-	}
-	return quote
+	return phrase.WithError(AboveHint(lines, quote), quote)
 }

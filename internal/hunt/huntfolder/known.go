@@ -1,11 +1,9 @@
 package huntfolder
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
@@ -17,15 +15,14 @@ type Patterns []*regexp.Regexp
 
 // Match reports whether a pattern matches one of the texts about a failure.
 func (p Patterns) Match(texts ...string) bool {
-	for _, pattern := range p {
-		for _, text := range texts {
-			_, hint, _ := strings.Cut(text, phrase.BeforeHint) // the summary of a command has begun with it
-			if slices.ContainsFunc([]string{text, phrase.AsFormerly(text), cmp.Or(hint, text)}, pattern.MatchString) {
-				return true
-			}
-		}
+	if len(p) == 0 {
+		return false
 	}
-	return false
+	var wordings []string
+	for _, text := range texts {
+		wordings = append(wordings, phrase.Wordings(text)...)
+	}
+	return slices.ContainsFunc(p, func(pattern *regexp.Regexp) bool { return slices.ContainsFunc(wordings, pattern.MatchString) })
 }
 
 // Lists reports whether the user has listed a failure.

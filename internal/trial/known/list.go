@@ -40,10 +40,11 @@ func (e Entry) hasWordsOf(part check.Wording) bool {
 }
 
 func (e Entry) matchesWhole(s Sighting) bool {
-	hasWords := fits(e.Failed, s.Failed) || fits(e.Failed, s.inAnyFolder())
-	hasFormerWords := (s.Former != "" && fits(e.Failed, s.Former)) || fits(e.Failed, phrase.AsFormerly(s.inAnyFolder()))
-	differsInPlurals := fits(phrase.WithFormerPlurals(e.Failed), phrase.WithFormerPlurals(s.inAnyFolder()))
-	return (hasWords || hasFormerWords || differsInPlurals) && e.HasFault(s.Faults)
+	if !e.HasFault(s.Faults) {
+		return false
+	}
+	hasWords := slices.ContainsFunc(s.wordings(), func(text string) bool { return fits(e.Failed, text) })
+	return hasWords || fits(phrase.WithFormerPlurals(e.Failed), phrase.WithFormerPlurals(s.inAnyFolder()))
 }
 
 // fits reports whether a pattern matches a whole text.

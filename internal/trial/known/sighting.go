@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"
@@ -33,6 +34,15 @@ func (s Sighting) proposed() (texts []string) {
 		texts = append(texts, cmp.Or(part.Pattern, part.Text))
 	}
 	return slices.Compact(texts)
+}
+
+// wordings returns all that an entry of this release, or of an earlier one, may say has failed.
+func (s Sighting) wordings() []string {
+	all := append(phrase.Wordings(s.inAnyFolder()), s.Failed)
+	if s.Former != "" {
+		all = append(all, s.Former)
+	}
+	return all
 }
 
 var pathOfLogs = regexp.MustCompile(`; its (?:logs are|output is) in [^;]*`)

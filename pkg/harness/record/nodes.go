@@ -12,6 +12,7 @@ type Exit struct {
 	How     string // exit status or signal, and its cause
 	Last    string // the last lines of both outputs
 	Said    string `json:",omitempty"` // the process's own words in How
+	Above   string `json:",omitempty"` // the error above Said, if that is only a hint
 	Frame   string `json:",omitempty"` // the place in its code, if it has printed a stack
 	Then    string `json:",omitempty"` // the last crash that followed from Said
 	Stdout  string `json:",omitempty"` // the last line of its standard output, if How quotes that beside Said

@@ -248,7 +248,8 @@ func (p *Process) End() host.End {
 	hasCrashSignal := diedOfCrashSignal(p.cmd.ProcessState)
 	errLine, outLine := quoteOf(stderr, crash.LastMessage), quoteOf(stdout, crash.LastMessage)
 	if hasCrashSignal { // a message above a stack is older than the signal, and output.ignore may match it
-		errLine, outLine = plainQuote(last(stderr, 1)), plainQuote(last(stdout, 1))
+		errLine = quote{line: last(stderr, 1)}
+		outLine = quote{line: last(stdout, 1)}
 	}
 	e := host.End{
 		Code: p.cmd.ProcessState.ExitCode(), Exit: p.exit(c, errLine, outLine), OutOfMemory: p.outOfMemory,
@@ -305,15 +306,15 @@ func signalOf(state *os.ProcessState) syscall.Signal {
 
 // quote is the line of an output that explains an exit.
 type quote struct {
-	line  string // it tells one exit from another
-	shown string // see [crash.WithCause]
+	line  string
+	above string // see [crash.AboveHint]
 }
 
-func plainQuote(line string) quote { return quote{line: line, shown: line} }
+func (q quote) String() string { return phrase.WithError(q.above, q.line) }
 
 func quoteOf(lines []string, choose func([]string) string) quote {
 	line := choose(lines)
-	return quote{line: line, shown: crash.WithCause(lines, line)}
+	return quote{line: line, above: crash.AboveHint(lines, line)}
 }
 
 // exit describes the end. Without a known cause, it quotes the given line of each output.
@@ -332,12 +333,12 @@ func (p *Process) exit(c crash.Cause, errLine, outLine quote) crash.Exit {
 		return crash.Exit{Text: how + ": " + c.String(), Said: c.Text, Frame: c.Frame, Then: c.Then}
 	}
 	said := cmp.Or(errLine, outLine)
-	e := crash.Exit{Said: said.line}
-	if e.Text = how + ": " + said.shown; e.Said == "" {
+	e := crash.Exit{Text: how + ": " + said.String(), Said: said.line, Above: said.above}
+	if e.Said == "" {
 		e.Text = how + ", without any output"
 	} else if errLine.line != "" && outLine.line != "" && !IsReadyLine(outLine.line+" ") {
 		e.Stdout = outLine.line
-		e.Text += "; on standard output: " + phrase.WithoutColours(outLine.shown)
+		e.Text += "; on standard output: " + phrase.WithoutColours(outLine.String())
 	}
 	return e
 }

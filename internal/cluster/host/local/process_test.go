@@ -12,7 +12,7 @@ func TestExitText(t *testing.T) {
 	defer launcher.Close()
 	for _, c := range []struct{ script, want, said string }{
 		{`echo 'panic: boom'; echo 'shutting down' >&2; exit 2`, "exit status 2: panic: boom", "panic: boom"},
-		{`printf 'ERROR:  bad\nHINT:  wait\n' >&2; exit 1`, "exit status 1: ERROR:  bad … HINT:  wait", "HINT:  wait"},
+		{`printf 'ERROR:  bad\nHINT:  wait\n' >&2; exit 1`, "exit status 1: ERROR:  bad … HINT:  wait", "ERROR:  bad … HINT:  wait"},
 		{`exit 3`, "exit status 3, without any output", ""},
 		{`echo 'cannot load the log'; exit 1`, "exit status 1: cannot load the log", "cannot load the log"},
 		{`echo 'ready http=x'; echo 'disk is full' >&2; exit 1`, "exit status 1: disk is full", "disk is full"},
@@ -25,8 +25,9 @@ func TestExitText(t *testing.T) {
 			t.Fatal(err)
 		}
 		<-p.Exited()
-		if got := p.ExitText(); got != c.want || p.End().Said != c.said {
-			t.Errorf("%s: %#v, want %q and %q", c.script, p.End(), c.want, c.said)
+		end := p.End()
+		if got := p.ExitText(); got != c.want || end.Words() != c.said {
+			t.Errorf("%s: %#v, want %q and %q", c.script, end, c.want, c.said)
 		}
 	}
 }

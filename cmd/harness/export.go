@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/export"
@@ -64,7 +64,7 @@ func scenarioFolder(dir string) (string, error) {
 	case err != nil:
 		return "", usage("%s: no run there: name the folder of a scenario's run, such as runs/20260102-150405-7/steady", dir)
 	case len(inside) > 1:
-		return "", usage("%s: a run of %s: name one of them, such as %s", dir, phrase.Count(len(inside), "scenario"), inside[0])
+		return "", usage("%s: a run of %s: name one of them, such as %s", dir, plural.Count(len(inside), "scenario"), inside[0])
 	}
 	return inside[0], nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/kv"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/raft/storage"
@@ -127,9 +128,9 @@ func printMembers(w io.Writer, r *storage.Report) {
 }
 
 func printSnapshot(w io.Writer, s storage.SnapshotReport) {
-	fmt.Fprintf(w, "%s: %d B, %s", s.File, s.Bytes, s.Use)
+	fmt.Fprintf(w, "%s: %s, %s", s.File, plural.Count(s.Bytes, "byte"), s.Use)
 	if !s.Meta.IsZero() {
-		fmt.Fprintf(w, ", at %v, %d B of data, checksum %08x", s.Meta.Position, s.Meta.Size, s.Meta.Checksum)
+		fmt.Fprintf(w, ", at %v, %s of data, checksum %08x", s.Meta.Position, plural.Count(s.Meta.Size, "byte"), s.Meta.Checksum)
 	}
 	if s.Configuration != nil {
 		fmt.Fprintf(w, ", configuration: %v", s.Configuration)
@@ -139,14 +140,15 @@ func printSnapshot(w io.Writer, s storage.SnapshotReport) {
 
 func printSegment(w io.Writer, s storage.SegmentReport) {
 	if s.Unused {
-		fmt.Fprintf(w, "%s: %d B, restored by a power loss; the next start removes it again\n", s.File, s.Bytes)
+		fmt.Fprintf(w, "%s: %s, restored by a power loss; the next start removes it again\n", s.File, plural.Count(s.Bytes, "byte"))
 		return
 	}
-	fmt.Fprintf(w, "%s: %d B, begins at index %d, batches: %d, entries: %d", s.File, s.Bytes, s.First, s.Batches, s.Entries)
+	fmt.Fprintf(w, "%s: %s, begins at index %d, %s: %s",
+		s.File, plural.Count(s.Bytes, "byte"), s.First, plural.Count(s.Batches, "batch"), plural.Count(s.Entries, "entry"))
 	if s.Entries > 0 {
 		fmt.Fprintf(w, " (%v to %v)", s.Low, s.High)
 	}
-	fmt.Fprintf(w, ", hard states: %d, base records: %d", s.HardStates, s.Bases)
+	fmt.Fprintf(w, ", %s, %s", plural.Count(s.HardStates, "hard state"), plural.Count(s.Bases, "base record"))
 	if s.Bad >= 0 {
 		fmt.Fprintf(w, "; the batch at offset %d does not verify", s.Bad)
 	}
@@ -167,7 +169,8 @@ func printVerdict(w io.Writer, r *storage.Report) {
 		}
 	}
 	if r.TornFile != "" {
-		fmt.Fprintf(w, "torn write: %d B of %s from offset %d; the next start removes it\n", r.TornSize, r.TornFile, r.TornAt)
+		fmt.Fprintf(w, "torn write: %s of %s from offset %d; the next start removes %s\n",
+			plural.Count(r.TornSize, "byte"), r.TornFile, r.TornAt, plural.Agree(r.TornSize, "it", "them"))
 	}
 	for _, fault := range r.Faults {
 		file, err := filepath.Rel(r.Dir, fault.File)

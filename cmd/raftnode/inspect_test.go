@@ -122,10 +122,10 @@ func TestInspect_Configurations(t *testing.T) {
 	if code != exitOK {
 		t.Errorf("exit code %d", code)
 	}
-	expect(t, output, ", joined its cluster\n", "newest, at 2.1, 0 B of data, checksum 00000000, configuration: n1, n2, n4 (joining)\n",
+	expect(t, output, ", joined its cluster\n", "newest, at 2.1, 0 bytes of data, checksum 00000000, configuration: n1, n2, n4 (joining)\n",
 		"configuration at 2.1: n1, n2, n4 (joining)\n", "member n4: joining, address 127.0.0.1:7104, directory d4\n", "\nsound\n")
 	records, _ := offline("inspect", "--records", dir)
-	expect(t, records, "entry 1 of term 2, configuration, 152 B, checksum ", ": n1, n2, n4 (joining)\n")
+	expect(t, records, "entry 1 of term 2, configuration, 152 bytes, checksum ", ": n1, n2, n4 (joining)\n")
 
 	persist(2, []byte("nonsense"))
 	save(2, "nobody")

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/kv"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/raft/storage"
@@ -46,7 +47,7 @@ func verifyBackup(file string, stdout io.Writer) (bool, error) {
 
 func describeBackup(backup *storage.BackupFile) string {
 	meta := backup.Meta()
-	text := fmt.Sprintf("backup up to entry %d of term %d, %d bytes of data", meta.Index, meta.Term, meta.Size)
+	text := fmt.Sprintf("backup up to entry %d of term %d, %s of data", meta.Index, meta.Term, plural.Count(meta.Size, "byte"))
 	if c, err := protocol.ParseConfiguration([]byte(meta.Configuration)); err == nil {
 		text += ", members " + c.String()
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/kv"
 	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
@@ -95,7 +96,7 @@ func recoveredLine(dir string, r storage.Recovered) string {
 	if r.State.Term > 0 || last > 0 {
 		line = fmt.Sprintf("recovered term %d", r.State.Term)
 		if !snapshot.IsZero() {
-			line += fmt.Sprintf(", a snapshot up to entry %d of %d bytes", snapshot.Index, snapshot.Size)
+			line += fmt.Sprintf(", a snapshot up to entry %d of %s", snapshot.Index, plural.Count(snapshot.Size, "byte"))
 		}
 		if first <= last {
 			line += fmt.Sprintf(", entries %d to %d", first, last)
@@ -104,7 +105,7 @@ func recoveredLine(dir string, r storage.Recovered) string {
 		}
 	}
 	if r.TornBytes > 0 {
-		line += fmt.Sprintf("; removed an unfinished write of %d B from %s", r.TornBytes, r.TornFile)
+		line += fmt.Sprintf("; removed an unfinished write of %s from %s", plural.Count(r.TornBytes, "byte"), r.TornFile)
 	}
 	return line
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/harness/load"
 )
 
@@ -33,7 +33,7 @@ func Availability(least float64) Check {
 					failed = append(failed, op)
 				}
 			}
-			summary := fmt.Sprintf("%d of %s succeeded", r.Judged-len(failed), phrase.Count(r.Judged, "request"))
+			summary := fmt.Sprintf("%d of %s succeeded", r.Judged-len(failed), plural.Count(r.Judged, "request"))
 			if len(failed) > 0 && float64(r.Judged-len(failed))/float64(r.Judged) < least {
 				r.Fail(failed[0].Call, LastNode(failed[0]), "only %s, but a share of %g must; the first that did not: %s", summary, least, load.FirstProblem(failed, ""))
 				r.Name(failed...)

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	requests "whitewater/internal/network/request"
 	"whitewater/pkg/harness/load"
 )
@@ -41,7 +41,7 @@ func loadSuffices(_ context.Context, r *Result) string {
 		r.Judged++ // only the faults matter
 	}
 	if least := r.Run.Expect.MinOKTotal; r.Judged < least {
-		r.Unknown("only %s succeeded; the scenario needs at least %d", phrase.Count(r.Judged, "operation"), least)
+		r.Unknown("only %s succeeded; the scenario needs at least %d", plural.Count(r.Judged, "operation"), least)
 	}
 	kinds := slices.AppendSeq(slices.Collect(maps.Keys(tried)), maps.Keys(r.Run.Expect.MinOK))
 	slices.Sort(kinds)
@@ -52,13 +52,13 @@ func loadSuffices(_ context.Context, r *Result) string {
 		}
 		if succeeded[kind] < least {
 			r.Unknown("only %s of kind %s succeeded; at least %d %s needed%s",
-				phrase.Count(succeeded[kind], "operation"), kind, least, phrase.Agree(least, "is", "are"), problem[kind])
+				plural.Count(succeeded[kind], "operation"), kind, least, plural.Agree(least, "is", "are"), problem[kind])
 		}
 	}
 	if r.Run.Missing&Clients != 0 {
 		return faultsSuffice(r)
 	}
-	return fmt.Sprintf("%s succeeded, %s", phrase.Count(r.Judged, "operation"), faultsSuffice(r))
+	return fmt.Sprintf("%s succeeded, %s", plural.Count(r.Judged, "operation"), faultsSuffice(r))
 }
 
 // faultsSuffice demands an effect of every fault that somebody wrote down, and of one among those that were drawn.
@@ -75,9 +75,9 @@ func faultsSuffice(r *Result) string {
 		}
 	}
 	if forgiven && effective < len(r.Run.Faults) {
-		return fmt.Sprintf("%d of %s had an effect", effective, phrase.Count(len(r.Run.Faults), "fault"))
+		return fmt.Sprintf("%d of %s had an effect", effective, plural.Count(len(r.Run.Faults), "fault"))
 	}
-	return phrase.Count(effective, "fault") + " had an effect"
+	return plural.Count(effective, "fault") + " had an effect"
 }
 
 // likelyCause returns the end of a sentence that says why a fault may have had none of an effect; "" if it had some.

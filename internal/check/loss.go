@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/harness/load"
 )
 
@@ -56,7 +56,7 @@ func (r *Result) reportLosses() {
 	r.first = Finding{Kind: first.kind, Why: first.why, When: first.acknowledged, Seen: first.seen, Node: first.node, What: what}
 	r.first.Summary = r.Run.Offset(first.acknowledged) + " " + what
 	if more := len(losses) - len(lines); more > 0 {
-		lines = append(lines, "and "+phrase.Count(more, "more lost write"))
+		lines = append(lines, "and "+plural.Count(more, "more lost write"))
 	}
 	r.evidence, r.named = append(lines, r.evidence...), nil
 	for _, l := range losses[:min(len(losses), maxOperations)] {

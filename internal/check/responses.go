@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/harness/load"
 )
 
@@ -29,5 +29,5 @@ func responses(_ context.Context, r *Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%s %s the rules of the protocol", phrase.Count(r.Judged, "response"), phrase.Agree(r.Judged, "follows", "follow"))
+	return fmt.Sprintf("%s %s the rules of the protocol", plural.Count(r.Judged, "response"), plural.Agree(r.Judged, "follows", "follow"))
 }

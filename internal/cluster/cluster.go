@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/cluster/action"
 	"whitewater/internal/cluster/host"
 	"whitewater/internal/cluster/host/local"
@@ -137,7 +137,7 @@ func Start(ctx context.Context, opts Options) (*Cluster, error) {
 		return nil, &SettingsError{fmt.Errorf("%s needs %d nodes for its roles and placeholders, not %d", c.opts.System.Name, least, c.opts.Nodes)}
 	}
 	if s := c.opts.System; s.Has(system.Services) && c.opts.Nodes+c.opts.Spares != s.Nodes {
-		return nil, &SettingsError{fmt.Errorf("the services of %s have %s, not %d", s.Name, phrase.Count(s.Nodes, "node"), c.opts.Nodes+c.opts.Spares)}
+		return nil, &SettingsError{fmt.Errorf("the services of %s have %s, not %d", s.Name, plural.Count(s.Nodes, "node"), c.opts.Nodes+c.opts.Spares)}
 	} else if why := s.NeedsMachines(); why != "" && !c.opts.Machines {
 		return nil, &SettingsError{fmt.Errorf("%s cannot run without machines: %s", s.Name, why)}
 	}

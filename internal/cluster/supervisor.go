@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/cluster/host"
 	"whitewater/pkg/harness/record"
 )
@@ -228,7 +228,7 @@ func explain(p host.Process, err error) error {
 		return err
 	}
 	l := s.life.Load()
-	return fmt.Errorf("%w; it has been restarted %s, last after %s", err, phrase.Count(l.restarts, "time"), l.before)
+	return fmt.Errorf("%w; it has been restarted %s, last after %s", err, plural.Count(l.restarts, "time"), l.before)
 }
 
 // current returns the latest process of a supervisor, and any other process as it is.

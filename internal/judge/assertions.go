@@ -8,7 +8,7 @@ import (
 	"os"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/assertion"
 	"whitewater/internal/plan"
@@ -81,7 +81,7 @@ func foldProperties(findings []check.Finding) (folded []check.Finding) {
 	}
 	for verdict, i := range last {
 		if more := count[verdict] - mostBrokenShown; more > 0 {
-			folded[i].Evidence = append(folded[i].Evidence, fmt.Sprintf("and %s %s broken", phrase.Count(more, "more property"), phrase.Agree(more, "is", "are")))
+			folded[i].Evidence = append(folded[i].Evidence, fmt.Sprintf("and %s %s broken", plural.Count(more, "more property"), plural.Agree(more, "is", "are")))
 		}
 	}
 	return folded
@@ -207,7 +207,7 @@ func (c *claims) summary() check.Finding {
 		count[one.Outcome]++
 	}
 	f := check.Finding{Check: plan.FindAssertions, Verdict: check.Pass, Summary: fmt.Sprintf("%d of %s held",
-		count[runfolder.Held], phrase.Count(len(c.all), "property"))}
+		count[runfolder.Held], plural.Count(len(c.all), "property"))}
 	if count[runfolder.Held] == 0 {
 		f.Verdict = check.NotObserved
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -51,7 +51,7 @@ func (l *commandLog) counts() string {
 		words = append(words, fmt.Sprintf("%s %d", c.Name, counts[c]))
 	}
 	if more := len(words) - most; more > 1 {
-		words = append(words[:most], phrase.Count(more, "more command"))
+		words = append(words[:most], plural.Count(more, "more command"))
 	}
 	text := strings.Join(words, ", ")
 	if template := l.Chosen[0].Template; template != "" {

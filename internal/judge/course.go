@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -31,7 +31,7 @@ func (j *judgment) judgeCourse(e *check.Run, result *runfolder.Result) ([]check.
 		all = append(all, check.Finding{
 			Check: "link-faults", Verdict: check.Unknown,
 			Summary: fmt.Sprintf("%s between the nodes %s lost without a fault, because this machine was too busy: run less at once",
-				phrase.Count(n, "packet"), phrase.Agree(n, "was", "were")),
+				plural.Count(n, "packet"), plural.Agree(n, "was", "were")),
 		})
 	}
 	if !j.course.Served || j.cutShort() {
@@ -61,7 +61,7 @@ func (j *judgment) keep(result *runfolder.Result) ([]check.Finding, error) {
 
 // elections compares the number of leaders after the first with what the scenario expects.
 func elections(b plan.Bounds, later int) check.Finding {
-	f := check.Finding{Check: findElections, Verdict: check.Pass, Summary: phrase.Count(later, "leader") + " elected after the first one"}
+	f := check.Finding{Check: findElections, Verdict: check.Pass, Summary: plural.Count(later, "leader") + " elected after the first one"}
 	if later < b.Min {
 		f.Verdict, f.Summary = check.Unknown, fmt.Sprintf("%s, at least %d expected", f.Summary, b.Min)
 	}

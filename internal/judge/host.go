@@ -3,7 +3,7 @@ package judge
 import (
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
@@ -20,7 +20,7 @@ func (h *hostTrouble) droppedPackets(check.Finding) []trouble {
 	if h.course.DroppedPackets == 0 {
 		return nil
 	}
-	return canCause(fmt.Sprintf("this machine was too busy to pass on %s between the nodes", phrase.Count(h.course.DroppedPackets, "packet")), h.timing.troubled(runfolder.PacketsDropped)...)
+	return canCause(fmt.Sprintf("this machine was too busy to pass on %s between the nodes", plural.Count(h.course.DroppedPackets, "packet")), h.timing.troubled(runfolder.PacketsDropped)...)
 }
 
 // fullHostDisk may make a node stop, refuse or leave gaps in its event log, but it is no reason for a wrong answer.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan/stage"
@@ -19,7 +19,7 @@ func (u *userSuite) leftovers(f check.Finding) []trouble {
 		return nil
 	}
 	return because(fmt.Sprintf("it also fails so on the data of an interrupted run, so only the other %s %s judged: %s",
-		phrase.Count(x.Seen.Tests, "test"), phrase.Agree(x.Seen.Tests, "has", "have"), ownData))
+		plural.Count(x.Seen.Tests, "test"), plural.Agree(x.Seen.Tests, "has", "have"), ownData))
 }
 
 // passesButForLeftovers returns the numbers of the last tries in which only a few tests have failed, and only on their own data.

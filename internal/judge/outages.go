@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -76,7 +76,7 @@ func signOfLife(o check.Outage, history []load.Operation) (sign string, when int
 	case 1:
 		return "answered a request", when
 	}
-	return "answered " + phrase.Count(answers, "request"), when
+	return "answered " + plural.Count(answers, "request"), when
 }
 
 func (r *faultReach) missedServer(f check.Finding) []trouble {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/runfolder"
@@ -58,7 +58,7 @@ func (j *judgment) summaryOfPass(result *runfolder.Result) string {
 	}
 	summary := strings.Join(words, ", ")
 	if j.system.Has(system.Leader) && j.system.Has(system.Elections) {
-		summary = strings.TrimPrefix(summary+"; "+phrase.Count(result.Elections, "election"), "; ")
+		summary = strings.TrimPrefix(summary+"; "+plural.Count(result.Elections, "election"), "; ")
 	}
 	for _, figure := range figures(j.plan, result.Findings) {
 		summary = strings.TrimPrefix(summary+"; "+figure, "; ")

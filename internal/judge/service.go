@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -44,7 +44,7 @@ func (sv *service) testedLittle(history []load.Operation) string {
 		return ""
 	case 2*s.Skipped > s.Tried:
 		return fmt.Sprintf("%d of %s %s skipped; the first was %s",
-			s.Skipped, phrase.Count(s.Tried, "step"), phrase.Agree(s.Skipped, "was", "were"), s.FirstSkipped)
+			s.Skipped, plural.Count(s.Tried, "step"), plural.Agree(s.Skipped, "was", "were"), s.FirstSkipped)
 	case s.Skipped > 0 && len(sv.course.Faults) == 0 && plan.HasStep(sv.plan, isFault):
 		return "no fault happened; the first step that was skipped was " + s.FirstSkipped
 	}
@@ -84,7 +84,7 @@ func (sv *service) poorService(history []load.Operation) string {
 	}
 	text := fmt.Sprintf("the system served nobody for %v of %v", unserved.Round(time.Second), length.Round(time.Second))
 	if idle := idleFaults(sv.course.Faults, served); sv.plan.BestEffort && 4*unserved > 3*length && idle >= 3 && 2*idle > len(sv.course.Faults) {
-		return fmt.Sprintf("%s, so %d of %s met no operation", text, idle, phrase.Count(len(sv.course.Faults), "fault"))
+		return fmt.Sprintf("%s, so %d of %s met no operation", text, idle, plural.Count(len(sv.course.Faults), "fault"))
 	}
 	if calm := length - covered(faulty, whole); 4*unexplained > 3*calm && 2*unexplained > length && unexplained > 2*failover {
 		return text + ", mostly without a fault"
@@ -138,7 +138,7 @@ func (sv *service) mostlyRefused(history []load.Operation, faulty []span) string
 	}
 	if asked := ok + len(failed); asked >= leastAsked && 20*ok < asked {
 		return fmt.Sprintf("only %d of %s succeeded while no fault was active; the first that did not: %s",
-			ok, phrase.Count(asked, "operation"), load.FirstProblem(failed, ""))
+			ok, plural.Count(asked, "operation"), load.FirstProblem(failed, ""))
 	}
 	return ""
 }

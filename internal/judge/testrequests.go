@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/uptime"
 	"whitewater/internal/evidence/suite"
@@ -74,7 +74,7 @@ func (t *testRequests) read() (uptime.Load, error) {
 		}
 	})
 	if missing > 0 {
-		return uptime.Load{Unseen: fmt.Sprintf("the record lacks %s: send fewer, or shorten the scenario", phrase.Count(missing, "request"))}, err
+		return uptime.Load{Unseen: fmt.Sprintf("the record lacks %s: send fewer, or shorten the scenario", plural.Count(missing, "request"))}, err
 	}
 	return uptime.Load{Requests: t.classify(records)}, err
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -34,7 +34,7 @@ func writeOutage(transfers []runfolder.Transfer, history []load.Operation) check
 	}
 	if f.Verdict == check.Pass {
 		f.Summary = fmt.Sprintf("%s; during those that succeeded, the longest time without an acknowledged write was %v",
-			phrase.Count(len(transfers), "transfer"), longest.Round(time.Millisecond))
+			plural.Count(len(transfers), "transfer"), longest.Round(time.Millisecond))
 	}
 	return f
 }

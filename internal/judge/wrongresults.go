@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
@@ -179,7 +179,7 @@ func (u *userSuite) notRepeated(f check.Finding) []trouble {
 	}
 	repeats := u.record.Repeats[wrong.Form()]
 	return because(fmt.Sprintf("but it recurred in only %d of %s, which a flaky test can explain",
-		len(repeats.Recurred), phrase.Count(repeats.Missed+len(repeats.Recurred), "further run")))
+		len(repeats.Recurred), plural.Count(repeats.Missed+len(repeats.Recurred), "further run")))
 }
 
 // StudyNeed says what a run asks of experiments with the suite.

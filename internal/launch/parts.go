@@ -1,7 +1,7 @@
 package launch
 
 import (
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/report/terminal"
 )
 
@@ -22,7 +22,7 @@ func parts(all []Scenario) []terminal.Part {
 		return nil
 	}
 	return []terminal.Part{
-		{Scenarios: sound, Heading: "Correct nodes, " + phrase.Count(len(sound), "scenario") + ". Each passes if the cluster keeps its promises."},
-		{Scenarios: broken, Heading: "Nodes that are broken on purpose, " + phrase.Count(len(broken), "scenario") + ". Each passes if a check catches the planted bug."},
+		{Scenarios: sound, Heading: "Correct nodes, " + plural.Count(len(sound), "scenario") + ". Each passes if the cluster keeps its promises."},
+		{Scenarios: broken, Heading: "Nodes that are broken on purpose, " + plural.Count(len(broken), "scenario") + ". Each passes if a check catches the planted bug."},
 	}
 }

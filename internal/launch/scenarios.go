@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/launch/labnode"
 	"whitewater/internal/plan"
@@ -187,5 +187,5 @@ func Some(names []string) string {
 	if len(names) <= most+1 {
 		return strings.Join(names, ", ")
 	}
-	return fmt.Sprintf("%s and %s", strings.Join(names[:most], ", "), phrase.Count(len(names)-most, "more scenario"))
+	return fmt.Sprintf("%s and %s", strings.Join(names[:most], ", "), plural.Count(len(names)-most, "more scenario"))
 }

@@ -11,7 +11,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/launch/labnode"
@@ -140,7 +140,7 @@ func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 func (t *tries) tellRepeats(doubts []trial.Doubt) {
 	for _, d := range doubts {
 		if d.Repeats > 0 {
-			told := fmt.Sprintf("the finding of %s came back in %d of %s", d.Check, d.Recurred, phrase.Count(d.Repeats, "repeat"))
+			told := fmt.Sprintf("the finding of %s came back in %d of %s", d.Check, d.Recurred, plural.Count(d.Repeats, "repeat"))
 			t.screen.Progress(t.name(), stage.Progress{Purpose: told})
 		}
 	}

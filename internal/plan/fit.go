@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan/selector"
@@ -64,12 +64,12 @@ func (s *Plan) missing(sys *system.System) []string {
 		missing = append(missing, "disks that can fail, which only a system file gives")
 	}
 	if least := sys.LeastNodes(); fitted.Cluster.Nodes < least {
-		missing = append(missing, fmt.Sprintf("a way to run with %s (its roles and placeholders need %d)", phrase.Count(fitted.Cluster.Nodes, "node"), least))
+		missing = append(missing, fmt.Sprintf("a way to run with %s (its roles and placeholders need %d)", plural.Count(fitted.Cluster.Nodes, "node"), least))
 	}
 	if n := s.Cluster.Nodes; s.takesAllGroups(sys) && n > sys.Voters() {
-		missing = append(missing, fmt.Sprintf("a way to run with %s (its groups have %d)", phrase.Count(n, "node"), sys.Voters()))
+		missing = append(missing, fmt.Sprintf("a way to run with %s (its groups have %d)", plural.Count(n, "node"), sys.Voters()))
 	} else if !s.takesAllGroups(sys) && sys.Has(system.Services) && n != 0 && n != sys.Voters() && (n != sys.Nodes || s.Failover != 0 && sys.Voters() > 0) {
-		missing = append(missing, fmt.Sprintf("a way to run with %s (each service has a fixed count)", phrase.Count(n, "node")))
+		missing = append(missing, fmt.Sprintf("a way to run with %s (each service has a fixed count)", plural.Count(n, "node")))
 	}
 	if most, all := system.MaxNodes(sys), fitted.Cluster.Nodes+fitted.Cluster.Spares; all > most {
 		missing = append(missing, fmt.Sprintf("a way to run with %d nodes (the limit is %d)", all, most))

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/network"
 )
@@ -81,7 +81,7 @@ func (r Role) validateNetworks(role yamlfile.Value, all Roles, position int) {
 			v.Wrong("missing: write the name of the network, as in {name: back}")
 		}
 		if n := len(a.Addresses); n > 0 && n != r.Size() {
-			v.Wrong("the service has %s, and addresses for %d: give each its own, or none", phrase.Count(r.Size(), "node"), n)
+			v.Wrong("the service has %s, and addresses for %d: give each its own, or none", plural.Count(r.Size(), "node"), n)
 		}
 		if a.Domain != "" && !anyName.MatchString(a.Domain) {
 			v.At("domain").Wrong("%q: write a name of letters, digits, dashes and dots", a.Domain)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/yamlfile"
 )
 
@@ -34,7 +34,7 @@ func serviceKeys() []string {
 
 func validateServices(s *System, v yamlfile.Value) {
 	if count := len(s.Roles.nodeNames()); s.Nodes != count {
-		v.At("nodes").Wrong("the services have %s: remove this key, and write count in each role", phrase.Count(count, "node"))
+		v.At("nodes").Wrong("the services have %s: remove this key, and write count in each role", plural.Count(count, "node"))
 	}
 	for _, key := range [][]any{
 		{"fixed_leader"},

@@ -361,7 +361,7 @@ func TestClient_WrongNumberOfResults(t *testing.T) {
 		defer other.Close()
 		client := NewClient(other.URL)
 		defer client.Close()
-		if _, err := client.Apply(t.Context(), Reset{}); err == nil || !strings.Contains(err.Error(), "the number of results is ") {
+		if _, err := client.Apply(t.Context(), Reset{}); err == nil || !strings.Contains(err.Error(), " for 1 change:") {
 			t.Errorf("response %s: got %v", body, err)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/chaos/link"
@@ -80,7 +81,7 @@ func (c *Client) Apply(ctx context.Context, changes ...Change) (Applied, error) 
 		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: response: %w", err)
 	}
 	if len(a.Results) != len(changes) {
-		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: the number of results is %d, not %d: check that the server is a chaosproxy", len(a.Results), len(changes))
+		return Applied{}, fmt.Errorf("chaosproxy: POST /batch: got %s for %s: check that the server is a chaosproxy", plural.Count(len(a.Results), "result"), plural.Count(len(changes), "change"))
 	}
 	done.At = a.At
 	for i, result := range a.Results {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/chaos/link"
 )
 
@@ -36,7 +37,7 @@ func (s *state) expandPartition(p *Partition) error {
 	var err error
 	if p.Shape == ShapeRing {
 		if p.Nodes, err = s.expand("nodes", p.Nodes); err == nil && len(p.Nodes) < smallestRing {
-			err = invalidf("nodes: in a ring of %d all are neighbours; name at least %d nodes", len(p.Nodes), smallestRing)
+			err = invalidf("nodes: in a ring of %s all are neighbours; name at least %d", plural.Count(len(p.Nodes), "node"), smallestRing)
 		}
 		return err
 	}

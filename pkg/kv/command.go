@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
+
+	"whitewater/internal/base/plural"
 )
 
 // commandVersion is the first byte of every encoded command.
@@ -85,7 +87,7 @@ func (c Command) Encode() []byte {
 // decodeCommand decodes a command that Encode encoded. Key and Value share memory with data.
 func decodeCommand(data []byte) (Command, error) {
 	if len(data) < 3 {
-		return Command{}, fmt.Errorf("%w: it has only %d B", ErrBadCommand, len(data))
+		return Command{}, fmt.Errorf("%w: it has only %s", ErrBadCommand, plural.Count(len(data), "byte"))
 	}
 	if err := (Versions{}).CheckCommand(data); err != nil {
 		return Command{}, fmt.Errorf("%w: %w", ErrBadCommand, err)
@@ -101,7 +103,7 @@ func decodeCommand(data []byte) (Command, error) {
 		*field, rest = v, rest[n:]
 	}
 	if keyLen > uint64(len(rest)) {
-		return Command{}, fmt.Errorf("%w: the key has %d B, but the rest has only %d", ErrBadCommand, keyLen, len(rest))
+		return Command{}, fmt.Errorf("%w: the key has %s, but only %d follow", ErrBadCommand, plural.Count(keyLen, "byte"), len(rest))
 	}
 	c.Key, c.Value = rest[:keyLen:keyLen], rest[keyLen:]
 	return c, c.check()

@@ -35,7 +35,7 @@ func TestPage(t *testing.T) {
 	n := threeNodes(t, Options{})
 	w, html := n.answer("GET", "http://127.0.0.1:8101/", browser)
 	for _, part := range []string{
-		"<h1>n1</h1>", "Leader n1, answers from 2 of 3 nodes", `<a href="http://n2:8102/">n2</a>`,
+		"<h1>n1</h1>", "Leader n1, 2 of 3 nodes answer", `<a href="http://n2:8102/">n2</a>`,
 		"<li>n3 does not answer: connection refused at &lt;b&gt;n3&lt;/b&gt;:7103.</li>",
 	} {
 		if w.Code != 200 || !strings.Contains(html, part) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/engine"
 	"whitewater/pkg/raft/protocol"
 )
@@ -46,7 +47,7 @@ func (r *Replica) appendQueuedLocked(now time.Time) {
 	out := r.engine.Step(now, func(n *protocol.Node, now time.Time) protocol.Output {
 		_, out, refusal := n.Propose(now, q.commands...)
 		if refusal != nil {
-			out.Err = fmt.Errorf("append the admitted commands (%d): %w", len(q.commands), refusal)
+			out.Err = fmt.Errorf("append %s: %w", plural.Count(len(q.commands), "admitted command"), refusal)
 		}
 		return out
 	})

@@ -51,7 +51,7 @@ func ParseFrame(raw []byte) (Frame, error) {
 	}
 	value, rest, ok := cutValue(raw)
 	if !ok || len(rest) != 0 {
-		return Frame{}, malformed(len(value), fmt.Sprintf("the input of %d B is not exactly one frame", len(raw)))
+		return Frame{}, malformed(len(value), fmt.Sprintf("the %d bytes are not exactly one frame", len(raw)))
 	}
 	f, method, err := splitFrame(raw)
 	f.Method = string(method)

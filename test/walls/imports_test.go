@@ -72,6 +72,9 @@ var importRules = []importRule{
 	{"cmd/harness", []string{"internal", "pkg/bearer", "pkg/completion", "pkg/harness/load", "pkg/chaos", "scenarios", "schemas", "examples"}, "it must test nodes only through their processes and APIs"},
 }
 
+// standAlone lists the folders that may not even import package plural. Their code is copied into other modules, or is pure.
+var standAlone = []string{"examples/orders", "examples/shop", "pkg/harness/labnode/node", "pkg/raft/protocol", "pkg/wire"}
+
 func TestWalls_Imports(t *testing.T) {
 	for _, s := range sources(t) {
 		if s.isTest() {
@@ -117,6 +120,9 @@ func ruleOf(dir string) (importRule, bool) {
 func within(dir, prefix string) bool { return dir == prefix || strings.HasPrefix(dir, prefix+"/") }
 
 func (r importRule) allows(target string) bool {
+	if target == "internal/base/plural" {
+		return !slices.Contains(standAlone, r.below)
+	}
 	if within(target, r.below) {
 		// A package below this folder that has a rule of its own must be in the list, too.
 		inner, _ := ruleOf(target)

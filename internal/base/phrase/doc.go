@@ -1,4 +1,4 @@
-// Package phrase shortens a line of text, or reduces it to its kind. [Count] and [Agree] make plurals.
+// Package phrase shortens a line of text, or reduces it to its kind.
 //
 // The kind of a line is its text with * in place of all that differs between runs. It knows no format of logs:
 //

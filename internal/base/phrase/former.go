@@ -4,12 +4,14 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/plural"
 )
 
 var (
 	// formerPlural matches the counts in failures that the releases up to a388caaa wrote in the plural, also for 1.
-	formerPlural = regexp.MustCompile(`(\b1|#) (attempt|final read|further run|leader|link|more committed entry|` +
-		`(other )?operation|packet|replica|request|time|transfer)\b`)
+	formerPlural = regexp.MustCompile(`(\b1|#) (attempt|(unknown )?byte|ended connection|entry|final read|further run|heartbeat|` +
+		`leader|link|more committed entry|more place|(other )?operation|packet|replica|request|time|transfer)\b`)
 	triggerOnOneLink = regexp.MustCompile(`(a message on) ([1#] link)\b`)
 	// errorOfExit matches the error in front of a hint, in the quote of one output.
 	errorOfExit = regexp.MustCompile(`((?:exit status [#\d]+|signal: [a-z ]+|^output)(?: \([^)]*\))*: ).*?` + beforeHint)
@@ -36,5 +38,5 @@ func withOnlyHints(exit string) (text string) {
 // It also takes a result of [WithoutValues].
 func WithFormerPlurals(failure string) string {
 	failure = triggerOnOneLink.ReplaceAllString(failure, "$1 one of $2")
-	return formerPlural.ReplaceAllStringFunc(failure, plural)
+	return formerPlural.ReplaceAllStringFunc(failure, plural.Of)
 }

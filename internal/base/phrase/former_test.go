@@ -20,3 +20,16 @@ func TestWordings(t *testing.T) {
 		}
 	}
 }
+
+func TestWithFormerPlurals(t *testing.T) {
+	for now, want := range map[string]string{
+		"hold of 1 link, drop of 2 links":    "hold of 1 links, drop of 2 links",
+		"trigger of a message on # link)":    "trigger of a message on one of # links)",
+		"waiting for 1 more committed entry": "waiting for 1 more committed entries",
+		"n1 time is off, and 1 timer":        "n1 time is off, and 1 timer",
+	} {
+		if got := WithFormerPlurals(now); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}

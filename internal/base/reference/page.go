@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 const (
@@ -30,7 +30,7 @@ func Page(path string, blocks map[string]string, update bool) error {
 		text = before + begins + block + blockEnds + after
 	}
 	if n := strings.Count(text, blockBegins); n != len(blocks) {
-		return fmt.Errorf("%s has %s, but the code makes %d: remove the others, and close each block", path, phrase.Count(n, "generated block"), len(blocks))
+		return fmt.Errorf("%s has %s, but the code makes %d: remove the others, and close each block", path, plural.Count(n, "generated block"), len(blocks))
 	}
 	return File(path, text, update)
 }

@@ -3,7 +3,7 @@ package bank
 import (
 	"context"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -32,7 +32,7 @@ func Total() check.Check {
 					r.Name(op)
 				}
 			}
-			return phrase.Count(r.Judged, "read") + " saw the right total"
+			return plural.Count(r.Judged, "read") + " saw the right total"
 		},
 	}
 }

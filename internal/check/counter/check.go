@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -37,10 +37,10 @@ func examine(r *check.Result, fresh bool) string {
 	}
 	if !fresh {
 		return fmt.Sprintf("%s of %s %s bounds",
-			phrase.Count(r.Judged, "final read"), phrase.Count(len(byKey), "counter"), phrase.Agree(r.Judged, "is within its", "are within their"))
+			plural.Count(r.Judged, "final read"), plural.Count(len(byKey), "counter"), plural.Agree(r.Judged, "is within its", "are within their"))
 	}
 	return fmt.Sprintf("%s of %s %s bounds",
-		phrase.Count(r.Judged, "read"), phrase.Count(len(byKey), "counter"), phrase.Agree(r.Judged, "is within its", "are within their"))
+		plural.Count(r.Judged, "read"), plural.Count(len(byKey), "counter"), plural.Agree(r.Judged, "is within its", "are within their"))
 }
 
 func examineKey(r *check.Result, ops []*load.Operation) {

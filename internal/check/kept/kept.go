@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -39,7 +39,7 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 	}
 	balances(r, finals)
-	return "the final reads agree with " + phrase.Count(r.Judged, "committed write")
+	return "the final reads agree with " + plural.Count(r.Judged, "committed write")
 }
 
 func writes(r *check.Result, op load.Operation, finals map[string][]final) {

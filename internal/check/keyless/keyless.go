@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"iter"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -35,7 +35,7 @@ func echo(_ context.Context, r *check.Result) string {
 			r.Fail(op.Return, check.LastNode(op), "client %s sent %q to %s, and the response contains %q", op.Client, op.Input, check.LastNode(op), op.Output)
 		}
 	}
-	return fmt.Sprintf("%s %s what the client sent", phrase.Count(r.Judged, "response"), phrase.Agree(r.Judged, "contains", "contain"))
+	return fmt.Sprintf("%s %s what the client sent", plural.Count(r.Judged, "response"), plural.Agree(r.Judged, "contains", "contain"))
 }
 
 func uniqueIDs(_ context.Context, r *check.Result) string {
@@ -52,7 +52,7 @@ func uniqueIDs(_ context.Context, r *check.Result) string {
 		op, earlier := *ops[again], *ops[first]
 		r.Fail(op.Return, check.LastNode(op), "%s returned the id %s, which %s had returned at %s", check.LastNode(op), op.Output, check.LastNode(earlier), r.Run.Offset(earlier.Return))
 	}
-	return fmt.Sprintf("%s %s", phrase.Count(r.Judged, "id"), phrase.Agree(r.Judged, "is unique", "are different"))
+	return fmt.Sprintf("%s %s", plural.Count(r.Judged, "id"), plural.Agree(r.Judged, "is unique", "are different"))
 }
 
 // Repeated yields two indexes for each id that has occurred before: that of its first occurrence, and its own.

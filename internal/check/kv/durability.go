@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -50,9 +50,9 @@ func durability(_ context.Context, r *check.Result) string {
 	if unread == 1 {
 		r.Unknown("key %s was written, but has no final read", example)
 	} else if unread > 1 {
-		r.Unknown("key %s and %s were written, but have no final read", example, phrase.Count(unread-1, "other"))
+		r.Unknown("key %s and %s were written, but have no final read", example, plural.Count(unread-1, "other"))
 	}
-	return fmt.Sprintf("%s %s in the final state", phrase.Count(r.Judged, "acknowledged write"), phrase.Agree(r.Judged, "is", "are"))
+	return fmt.Sprintf("%s %s in the final state", plural.Count(r.Judged, "acknowledged write"), plural.Agree(r.Judged, "is", "are"))
 }
 
 // finalReads reports the acknowledged writes that a final read of their key proves lost.

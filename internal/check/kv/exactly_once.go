@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -55,7 +55,7 @@ func exactlyOnce(_ context.Context, r *check.Result) string {
 	if missing > 0 {
 		r.Fail(first.Return, check.LastNode(first), "acknowledged appends are missing at the end: %d; the check durability lists them", missing)
 	}
-	return fmt.Sprintf("%s %s key exactly once", phrase.Count(r.Judged, "acknowledged append"), phrase.Agree(r.Judged, "is in its", "are in their"))
+	return fmt.Sprintf("%s %s key exactly once", plural.Count(r.Judged, "acknowledged append"), plural.Agree(r.Judged, "is in its", "are in their"))
 }
 
 // missingTokens returns the acknowledged appends to one key that some final read lacks.

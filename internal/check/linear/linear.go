@@ -7,7 +7,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -44,10 +44,10 @@ func linearizability(ctx context.Context, r *check.Result, history History) stri
 	reportContradictions(r, j.search, history, j.found)
 	if undecided > 0 {
 		r.Unknown("%d of %s %s not decided: %s; %s",
-			undecided, phrase.Count(len(keys), "key"), phrase.Agree(undecided, "was", "were"), j.whyStopped(), j.howToRaise(r.Run.CheckCommand))
+			undecided, plural.Count(len(keys), "key"), plural.Agree(undecided, "was", "were"), j.whyStopped(), j.howToRaise(r.Run.CheckCommand))
 	}
 	return fmt.Sprintf("%s on %s %s linearizable",
-		phrase.Count(r.Judged, "operation"), phrase.Count(len(keys), "key"), phrase.Agree(r.Judged, "is", "are"))
+		plural.Count(r.Judged, "operation"), plural.Count(len(keys), "key"), plural.Agree(r.Judged, "is", "are"))
 }
 
 // judge decides the keys of one history.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -52,10 +52,10 @@ func examine(_ context.Context, r *check.Result) string {
 	}
 	if early > 0 {
 		r.Remark("after a clock fault, %s ended early: with `promises: %s` that fails, and with %s it is expected",
-			phrase.Count(early, "lease"), check.PromiseMonotonicLeases, check.PromiseWallClockLeases)
+			plural.Count(early, "lease"), check.PromiseMonotonicLeases, check.PromiseWallClockLeases)
 	}
 	return fmt.Sprintf("%s of %s %s not overlap",
-		phrase.Count(total, "grant"), phrase.Count(len(acquired), "lock"), phrase.Agree(total, "has a rising token and does", "have rising tokens and do"))
+		plural.Count(total, "grant"), plural.Count(len(acquired), "lock"), plural.Agree(total, "has a rising token and does", "have rising tokens and do"))
 }
 
 func grantsOf(run *check.Run, ops []*load.Operation, released map[[2]string]int64, byWall bool) ([]Grant, error) {

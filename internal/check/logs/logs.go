@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -65,7 +65,7 @@ func examine(_ context.Context, r *check.Result) string {
 	}
 	e.judgeLosses()
 	return fmt.Sprintf("all %s of %s %s polled, each at its offset",
-		phrase.Count(r.Judged, "acknowledged message"), phrase.Count(len(e.logs), "log"), phrase.Agree(r.Judged, "was", "were"))
+		plural.Count(r.Judged, "acknowledged message"), plural.Count(len(e.logs), "log"), plural.Agree(r.Judged, "was", "were"))
 }
 
 func (e examination) log(key string) *log {
@@ -225,6 +225,6 @@ func (e examination) judgeLosses() {
 	}
 	if unseen > 0 { // the final reads do not wait for messages that have been polled
 		e.Unknown("%s %s polled before a node went down at %s, but never again, so %s may be lost",
-			phrase.Count(unseen, "acknowledged message"), phrase.Agree(unseen, "was", "were"), e.Run.Offset(lastKill), phrase.Agree(unseen, "it", "they"))
+			plural.Count(unseen, "acknowledged message"), plural.Agree(unseen, "was", "were"), e.Run.Offset(lastKill), plural.Agree(unseen, "it", "they"))
 	}
 }

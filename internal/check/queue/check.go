@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -41,7 +41,7 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 	}
 	summary := fmt.Sprintf("%s %s delivered, with %s and %d overtaken",
-		phrase.Count(found.Acknowledged-len(found.Missing), "acknowledged message"), phrase.Agree(found.Acknowledged-len(found.Missing), "was", "were"), phrase.Count(len(found.Duplicated), "duplicate"), len(found.Overtaken))
+		plural.Count(found.Acknowledged-len(found.Missing), "acknowledged message"), plural.Agree(found.Acknowledged-len(found.Missing), "was", "were"), plural.Count(len(found.Duplicated), "duplicate"), len(found.Overtaken))
 	if len(found.Missing) > 0 {
 		summary += fmt.Sprintf("; %d more may have gone to dequeues of unknown outcome", len(found.Missing))
 	}
@@ -52,7 +52,7 @@ func reportMissing(r *check.Result, found Result) {
 	switch {
 	case len(found.Missing) > 0 && !found.Drained:
 		r.Unknown("%s %s not delivered, but the queue was not drained",
-			phrase.Count(len(found.Missing), "acknowledged message"), phrase.Agree(len(found.Missing), "was", "were"))
+			plural.Count(len(found.Missing), "acknowledged message"), plural.Agree(len(found.Missing), "was", "were"))
 	case len(found.Missing) <= found.Blind:
 	case found.Blind > 0:
 		for _, op := range found.Missing {

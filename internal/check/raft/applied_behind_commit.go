@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -31,7 +31,7 @@ func appliedBehindCommit(_ context.Context, r *check.Result) string {
 			appliedAfterCommit(r, p, snapshots, committedBy)
 		}
 	}
-	return "applied ≤ committed ≤ last index in " + phrase.Count(r.Judged, "observation")
+	return "applied ≤ committed ≤ last index in " + plural.Count(r.Judged, "observation")
 }
 
 // atMost reports a failure if the metric named by "low" is greater than the one named by "high" in one sample.

@@ -3,7 +3,7 @@ package raft
 import (
 	"context"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -22,7 +22,7 @@ func commitMonotonic(_ context.Context, r *check.Result) string {
 			commitsIncrease(r, p)
 		}
 	}
-	return "no commit index decreased in " + phrase.Count(r.Judged, "observation")
+	return "no commit index decreased in " + plural.Count(r.Judged, "observation")
 }
 
 // neverDecreases compares the values of a metric over the samples of one process.

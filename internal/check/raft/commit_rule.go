@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -28,5 +28,5 @@ func commitRule(_ context.Context, r *check.Result) string {
 		}
 	}
 	return fmt.Sprintf("%s by %s up to an entry of the leader's own term",
-		phrase.Count(r.Judged, "commit"), phrase.Agree(r.Judged, "a leader,", "leaders, each"))
+		plural.Count(r.Judged, "commit"), plural.Agree(r.Judged, "a leader,", "leaders, each"))
 }

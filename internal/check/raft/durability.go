@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
 	"whitewater/pkg/harness/load"
@@ -30,7 +30,7 @@ func withLogs(durability check.Check) check.Check {
 		finalLogs(r)
 		restarts(r)
 		return fmt.Sprintf("%s %s in the final state and in the final logs",
-			phrase.Count(r.Judged, "acknowledged write"), phrase.Agree(r.Judged, "is", "are"))
+			plural.Count(r.Judged, "acknowledged write"), plural.Agree(r.Judged, "is", "are"))
 	}
 	return durability
 }

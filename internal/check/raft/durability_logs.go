@@ -3,7 +3,7 @@ package raft
 import (
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
 )
@@ -55,7 +55,7 @@ func finalLogs(r *check.Result) {
 		case holders.majorityOf(members):
 		case holdersAndMissing.majorityOf(members):
 			r.Unknown("the final logs of %s are missing, so it is not known whether a majority holds entry %d",
-				phrase.Count(len(r.Run.Nodes)-len(logs), "node"), op.Index)
+				plural.Count(len(r.Run.Nodes)-len(logs), "node"), op.Index)
 			return
 		default:
 			who := holders.String()

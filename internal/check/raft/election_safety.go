@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -36,7 +36,7 @@ func electionSafety(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return phrase.Count(len(winners), "term") + " with one leader" + phrase.Agree(len(winners), "", " each")
+	return plural.Count(len(winners), "term") + " with one leader" + plural.Agree(len(winners), "", " each")
 }
 
 // winner is a node that won an election.

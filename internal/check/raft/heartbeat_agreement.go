@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -30,7 +30,7 @@ func heartbeatAgreement(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return "nodes and proxy agree on " + phrase.Count(r.Judged, "heartbeat")
+	return "nodes and proxy agree on " + plural.Count(r.Judged, "heartbeat")
 }
 
 // compareHeartbeats judges the counts of one link.
@@ -57,13 +57,13 @@ func compareCounts(r *check.Result, node, peer, counter string, received float64
 	}
 	if more := received - sent.counted; more > sent.uncounted {
 		r.Fail(mono, node, "%s counted %.0f %s to %s, but %s received %.0f: that is %.0f more, and only %.0f can have been sent after the last scrape of a process",
-			node, sent.counted, phrase.Noun(int64(sent.counted), "heartbeat"), peer, counter, received, more, sent.uncounted)
+			node, sent.counted, plural.Noun(int64(sent.counted), "heartbeat"), peer, counter, received, more, sent.uncounted)
 	}
 	ended := connectionsEnded(proxy, node+"->"+peer)
 	allowed := 3 + 2*ended + sent.later
 	if fewer := sent.counted - received; fewer > allowed {
 		r.Fail(mono, node, "%s counted %.0f heartbeats to %s, but %s received %.0f: that is %.0f fewer, and only %.0f can have been lost in %s or counted later",
-			node, sent.counted, peer, counter, received, fewer, allowed, phrase.Count(int64(ended), "ended connection"))
+			node, sent.counted, peer, counter, received, fewer, allowed, plural.Count(int64(ended), "ended connection"))
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/rate"
 	"whitewater/internal/evidence/observe"
@@ -51,10 +51,10 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 	}
 	if peak == 0 {
 		measureMeanRate(r, fastest)
-		return fmt.Sprintf("no pair of samples of %s shows more than ten heartbeats in a second", phrase.Count(r.Judged, "counter"))
+		return fmt.Sprintf("no pair of samples of %s shows more than ten heartbeats in a second", plural.Count(r.Judged, "counter"))
 	}
-	r.Measure("at most %s a second (limit %d)", phrase.Count(peak, "heartbeat"), HeartbeatLimit)
-	return fmt.Sprintf("no node sent a peer more than %s in any second (limit %d)", phrase.Count(peak, "heartbeat"), HeartbeatLimit)
+	r.Measure("at most %s a second (limit %d)", plural.Count(peak, "heartbeat"), HeartbeatLimit)
+	return fmt.Sprintf("no node sent a peer more than %s in any second (limit %d)", plural.Count(peak, "heartbeat"), HeartbeatLimit)
 }
 
 // judgeHeartbeats judges what one process has sent to one peer. key is that of the counter.
@@ -172,5 +172,5 @@ func heartbeatsOnWire(r *check.Result) string {
 		}
 	}
 	measureMeanRate(r, fastest)
-	return "no node sent a peer more than ten heartbeats a second, on " + phrase.Count(r.Judged, "link")
+	return "no node sent a peer more than ten heartbeats a second, on " + plural.Count(r.Judged, "link")
 }

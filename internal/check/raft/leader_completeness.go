@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -27,7 +27,7 @@ func leaderCompleteness(_ context.Context, r *check.Result) string {
 			holdsCommitted(r, l, log, committed)
 		})
 	}
-	return fmt.Sprintf("%s%s with all entries that were committed before its term", phrase.Count(r.Judged, "leader"), phrase.Agree(r.Judged, "", ", each"))
+	return fmt.Sprintf("%s%s with all entries that were committed before its term", plural.Count(r.Judged, "leader"), plural.Agree(r.Judged, "", ", each"))
 }
 
 func holdsCommitted(r *check.Result, l leadership, log *nodeLog, committed []commitTerm) {

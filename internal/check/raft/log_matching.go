@@ -3,7 +3,7 @@ package raft
 import (
 	"context"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -20,7 +20,7 @@ func logMatching(_ context.Context, r *check.Result) string {
 	for _, node := range r.Run.Nodes {
 		m.node(node)
 	}
-	return phrase.Count(r.Judged, "entry") + " compared; those with the same index and term are equal"
+	return plural.Count(r.Judged, "entry") + " compared; those with the same index and term are equal"
 }
 
 // logMatcher compares the logs of all nodes.

@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -35,7 +35,7 @@ func membership(_ context.Context, r *check.Result) string {
 	}
 	elections, commits := judgeMajorities(r, committed)
 	return fmt.Sprintf("%s committed in valid steps; %s and %s by their majorities",
-		phrase.Count(len(committed), "configuration"), phrase.Count(elections, "election"), phrase.Count(commits, "commit"))
+		plural.Count(len(committed), "configuration"), plural.Count(elections, "election"), plural.Count(commits, "commit"))
 }
 
 // committedConfigurations returns the committed configurations, ordered by index. If two are committed at once, a node reports only the

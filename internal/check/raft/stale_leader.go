@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -36,7 +36,7 @@ func staleLeader(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%s; %d still led when a later leader was elected, and stepped down in time", phrase.Count(len(leaders), "leader"), replaced)
+	return fmt.Sprintf("%s; %d still led when a later leader was elected, and stepped down in time", plural.Count(len(leaders), "leader"), replaced)
 }
 
 // lastSeenLeading returns the end of a leadership.

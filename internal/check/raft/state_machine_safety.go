@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -28,7 +28,7 @@ func stateMachineSafety(_ context.Context, r *check.Result) string {
 		}
 	}
 	return fmt.Sprintf("%s, %s same wherever it was committed or applied",
-		phrase.Count(len(s.committed), "entry"), phrase.Agree(len(s.committed), "the", "each the"))
+		plural.Count(len(s.committed), "entry"), plural.Agree(len(s.committed), "the", "each the"))
 }
 
 type safety struct {

@@ -3,7 +3,7 @@ package raft
 import (
 	"context"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -26,7 +26,7 @@ func termMonotonic(_ context.Context, r *check.Result) string {
 			neverDecreases(r, node, samples, "raft_term")
 		}
 	}
-	return "no term decreased in " + phrase.Count(r.Judged, "observation")
+	return "no term decreased in " + plural.Count(r.Judged, "observation")
 }
 
 // termsIncrease judges one process. durable is the highest term on disk before the process started. The result is the highest term on

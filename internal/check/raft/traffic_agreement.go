@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -31,7 +31,7 @@ func trafficAgreement(_ context.Context, r *check.Result) string {
 		compareReceived(r, node, "AppendEntries", "raft_append_entries_received_total", requests["Raft.AppendEntries"])
 		compareReceived(r, node, "vote requests", "raft_votes_total", requests["Raft.RequestVote"])
 	}
-	return phrase.Count(r.Judged, "message") + " that nodes received had passed the proxy"
+	return plural.Count(r.Judged, "message") + " that nodes received had passed the proxy"
 }
 
 func compareReceived(r *check.Result, node, what, metric string, forwarded uint64) {

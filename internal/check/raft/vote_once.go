@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -38,5 +38,5 @@ func voteOnce(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return phrase.Count(r.Judged, "vote") + ", at most one candidate for each node and term"
+	return plural.Count(r.Judged, "vote") + ", at most one candidate for each node and term"
 }

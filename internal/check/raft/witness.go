@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/chaos/witness"
 )
@@ -22,7 +22,7 @@ func wireRules(_ context.Context, r *check.Result) string {
 	}
 	for _, rule := range witness.Rules() {
 		if n := report.Violations[rule]; n > 0 {
-			r.Note(fmt.Sprintf("%s: broken by %s in total", rule, phrase.Count(n, "message")))
+			r.Note(fmt.Sprintf("%s: broken by %s in total", rule, plural.Count(n, "message")))
 		}
 	}
 	excluded := uint64(0)
@@ -33,7 +33,7 @@ func wireRules(_ context.Context, r *check.Result) string {
 		}
 	}
 	return fmt.Sprintf("%s %s no rule, and %s that %s equal; %s of heartbeats %s not judged, because the proxy got no processor time",
-		phrase.Count(r.Judged, "message"), phrase.Agree(r.Judged, "breaks", "break"), phrase.Count(report.Compared, "entry"), phrase.Agree(report.Compared, "was sent again is", "were sent again are"), phrase.Count(excluded, "second"), phrase.Agree(excluded, "was", "were"))
+		plural.Count(r.Judged, "message"), plural.Agree(r.Judged, "breaks", "break"), plural.Count(report.Compared, "entry"), plural.Agree(report.Compared, "was sent again is", "were sent again are"), plural.Count(excluded, "second"), plural.Agree(excluded, "was", "were"))
 }
 
 func describeMessage(s *witness.Sighting) string {

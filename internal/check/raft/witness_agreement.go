@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/observe"
 )
@@ -47,5 +47,5 @@ func witnessAgreement(_ context.Context, r *check.Result) string {
 		}
 	}
 	return fmt.Sprintf("%d %s in the nodes' events",
-		r.Judged, phrase.Agree(r.Judged, "vote or leader on the wire is", "votes and leaders on the wire are"))
+		r.Judged, plural.Agree(r.Judged, "vote or leader on the wire is", "votes and leaders on the wire are"))
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/kv"
 	"whitewater/internal/check/ledger"
@@ -64,7 +64,7 @@ func values(_ context.Context, r *check.Result) string {
 			}
 		}
 	}
-	return phrase.Count(r.Judged, "read") + " showed only written values"
+	return plural.Count(r.Judged, "read") + " showed only written values"
 }
 
 // ending is what the final reads show of one key.
@@ -144,7 +144,7 @@ func convergence(_ context.Context, r *check.Result) string {
 			r.Judged++
 		}
 	}
-	return "all replicas agree on " + phrase.Count(r.Judged, "key")
+	return "all replicas agree on " + plural.Count(r.Judged, "key")
 }
 
 // durability calls a write lost only if every replica still lacks it after the time that the system may take.
@@ -184,5 +184,5 @@ func durability(_ context.Context, r *check.Result) string {
 		}
 	}
 	return fmt.Sprintf("%s %s in the final state, or %s replaced",
-		phrase.Count(r.Judged, "acknowledged write"), phrase.Agree(r.Judged, "is", "are"), phrase.Agree(r.Judged, "was", "were"))
+		plural.Count(r.Judged, "acknowledged write"), plural.Agree(r.Judged, "is", "are"), plural.Agree(r.Judged, "was", "were"))
 }

@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
@@ -17,7 +17,7 @@ func OwnWrites() check.Check {
 		Name: check.PromiseReadYourWrites, Needs: "reads after a write of the same session", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			walk(r, func(v *view) bool { return len(v.own) > 0 }, (*view).missedWrite)
-			return fmt.Sprintf("%s showed the writes of %s session", phrase.Count(r.Judged, "read"), phrase.Agree(r.Judged, "its", "their"))
+			return fmt.Sprintf("%s showed the writes of %s session", plural.Count(r.Judged, "read"), plural.Agree(r.Judged, "its", "their"))
 		},
 	}
 }
@@ -28,7 +28,7 @@ func Monotonic() check.Check {
 		Name: check.PromiseMonotonicReads, Needs: "repeated reads of a session", From: check.Clients,
 		Examine: func(_ context.Context, r *check.Result) string {
 			walk(r, func(v *view) bool { return v.read != nil }, (*view).missedRead)
-			return fmt.Sprintf("%s %s no older than the one before", phrase.Count(r.Judged, "read"), phrase.Agree(r.Judged, "was", "were"))
+			return fmt.Sprintf("%s %s no older than the one before", plural.Count(r.Judged, "read"), plural.Agree(r.Judged, "was", "were"))
 		},
 	}
 }

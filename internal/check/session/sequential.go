@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/ledger"
 	"whitewater/pkg/harness/load"
@@ -92,7 +92,7 @@ func sequential(_ context.Context, r *check.Result) string {
 		o.linkAppends(keys[name], longest[name])
 	}
 	o.report(r)
-	return fmt.Sprintf("%s %s no order of the sessions", phrase.Count(r.Judged, "read"), phrase.Agree(r.Judged, "contradicts", "contradict"))
+	return fmt.Sprintf("%s %s no order of the sessions", plural.Count(r.Judged, "read"), plural.Agree(r.Judged, "contradicts", "contradict"))
 }
 
 // longer returns the longer of two reads of an append-only key. The shorter must be its beginning.
@@ -143,7 +143,7 @@ func (o *order) report(r *check.Result) {
 			}
 		}
 	}
-	r.Fail(latest.Ended(), check.LastNode(*latest), "%s fits into no order with %s", describe(latest), phrase.Count(len(ops)-1, "other operation"))
+	r.Fail(latest.Ended(), check.LastNode(*latest), "%s fits into no order with %s", describe(latest), plural.Count(len(ops)-1, "other operation"))
 	r.Name(*latest)
 	r.Note("each of these must come before the next, and the last before the first:")
 	for _, op := range ops {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/pkg/harness/load"
 )
@@ -59,8 +59,8 @@ func examine(_ context.Context, r *check.Result) string {
 		}
 		r.LoseAs(kind, "", add, seen, "%s acknowledged the element %s, but in the end it is missing at %s", check.LastNode(add), add.Input, strings.Join(nodes, ", "))
 	}
-	nodes := phrase.Agree(len(s.finals), "", "each of ") + phrase.Count(len(s.finals), "node")
-	return fmt.Sprintf("%s has all of %s", nodes, phrase.Count(r.Judged, "acknowledged element"))
+	nodes := plural.Agree(len(s.finals), "", "each of ") + plural.Count(len(s.finals), "node")
+	return fmt.Sprintf("%s has all of %s", nodes, plural.Count(r.Judged, "acknowledged element"))
 }
 
 func (s *run) add(op *load.Operation) {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // Guarantee says whose writes a transaction must see. It is weaker than the models, which also order the transactions that it need not see.
@@ -307,7 +307,7 @@ func (s *sight) contradiction() *Anomaly {
 	found.Premises = found.Premises[1:]
 	if len(cycle) > shownPremises {
 		found.Premises = append(found.Premises, fmt.Sprintf("%s %s to %s.",
-			phrase.Count(len(cycle)-shownPremises, "more such step"), phrase.Agree(len(cycle)-shownPremises, "leads", "lead"), s.who(cycle[0].from)))
+			plural.Count(len(cycle)-shownPremises, "more such step"), plural.Agree(len(cycle)-shownPremises, "leads", "lead"), s.who(cycle[0].from)))
 	}
 	return found
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // Limits on the proof of a cycle with inferred edges.
@@ -116,7 +116,7 @@ func (p *proof) trace(i int, shown bool) {
 	}
 	if more := len(path) - shownSteps; more > 0 {
 		steps = append(steps, fmt.Sprintf("%s %s to %s.",
-			phrase.Count(more, "more such step"), phrase.Agree(more, "leads", "lead"), p.who(path[len(path)-1].to)))
+			plural.Count(more, "more such step"), plural.Agree(more, "leads", "lead"), p.who(path[len(path)-1].to)))
 	}
 	p.reasons[i] = fmt.Sprintf("In key %s, the %d of %s comes before the %d of %s, because %s: %s", p.names[p.ops[v.op].key],
 		p.ops[v.op].value, p.who(v.txn), p.ops[w.op].value, p.who(w.txn), because, strings.Join(steps, " "))

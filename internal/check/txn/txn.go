@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 )
 
@@ -177,7 +177,7 @@ func (a *analysis) result(promised []definition) Result {
 		r.Verdict, r.Summary = check.Unknown, "not observed: a committed transaction that reads what the history writes"
 	default:
 		r.Verdict, r.Summary = check.Pass, fmt.Sprintf("%s %s nothing that %s forbids; %s",
-			phrase.Count(r.Committed, "committed transaction"), phrase.Agree(r.Committed, "shows", "show"), cmp.Or(a.Title, join(a.Models)), left)
+			plural.Count(r.Committed, "committed transaction"), plural.Agree(r.Committed, "shows", "show"), cmp.Or(a.Title, join(a.Models)), left)
 	}
 	if r.Foreign > 0 {
 		r.Summary += fmt.Sprintf("; reads not fully judged because no transaction wrote their value: %d", r.Foreign)

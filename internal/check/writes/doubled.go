@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
 )
@@ -37,7 +37,7 @@ func (r Run) doubled() outcome {
 	}
 	slices.SortStableFunc(o.cases, func(a, b Case) int { return cmp.Compare(a.When, b.When) })
 	o.passed = fmt.Sprintf("%s for %s committed once",
-		phrase.Count(compared, "insert"), phrase.Agree(compared, "a request of a client was", "requests of clients were each"))
+		plural.Count(compared, "insert"), plural.Agree(compared, "a request of a client was", "requests of clients were each"))
 	return o
 }
 

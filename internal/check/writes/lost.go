@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/writelog"
 	"whitewater/pkg/harness/record"
@@ -33,11 +33,11 @@ func (r Run) lost() outcome {
 			unexplained++
 		}
 	}
-	o.passed = fmt.Sprintf("%s that clients had read %s still there after the faults", phrase.Count(kept, "resource"), phrase.Agree(kept, "is", "are"))
+	o.passed = fmt.Sprintf("%s that clients had read %s still there after the faults", plural.Count(kept, "resource"), plural.Agree(kept, "is", "are"))
 	if unexplained > 0 {
 		o.observed = check.Observed{}
 		o.lacking = fmt.Sprintf("%s that clients had read %s gone, but %s may have expired: no other was seen to last as long",
-			phrase.Count(unexplained, "resource"), phrase.Agree(unexplained, "is", "are"), phrase.Agree(unexplained, "it", "they"))
+			plural.Count(unexplained, "resource"), plural.Agree(unexplained, "is", "are"), plural.Agree(unexplained, "it", "they"))
 	}
 	return o
 }

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
@@ -121,7 +121,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	}
 	if p := h.Progress(); p.Listed > 0 && f.OnlyList {
 		fmt.Fprintf(out, "continuing the list in that folder: %d of %s %s left\n",
-			p.ListedLeft, phrase.Count(p.Listed, "fault"), phrase.Agree(p.ListedLeft, "is", "are"))
+			p.ListedLeft, plural.Count(p.Listed, "fault"), plural.Agree(p.ListedLeft, "is", "are"))
 	} else if p.Runs > 0 && !f.OnlyList {
 		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
 	}

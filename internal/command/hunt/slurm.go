@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
@@ -71,7 +71,7 @@ func checkShards(dir string, jobs int) error {
 		}
 		if f.Manifest.Shards != jobs {
 			return shell.Usage("the hunt in %s has %s: continue it with --jobs %d, or choose a new folder",
-				dir, phrase.Count(f.Manifest.Shards, "shard"), f.Manifest.Shards)
+				dir, plural.Count(f.Manifest.Shards, "shard"), f.Manifest.Shards)
 		}
 	}
 	return nil

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check/bank"
 	"whitewater/internal/command/jepsen/edn"
 )
@@ -76,5 +76,5 @@ func (b *banks) judge(_ context.Context, v *verdict) {
 	} else if !slices.ContainsFunc(b.reads, func(balances map[string]int64) bool { return len(balances) > 0 }) {
 		v.idle("no read has an account")
 	}
-	v.pass("%s %s a total of %d", phrase.Count(len(b.reads), "read"), phrase.Agree(len(b.reads), "shows", "show"), o.Total)
+	v.pass("%s %s a total of %d", plural.Count(len(b.reads), "read"), plural.Agree(len(b.reads), "shows", "show"), o.Total)
 }

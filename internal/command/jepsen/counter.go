@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check/counter"
 	"whitewater/internal/command/jepsen/edn"
 )
@@ -43,5 +43,5 @@ func (c *counters) judge(_ context.Context, v *verdict) {
 	if r.Reads == 0 {
 		v.idle("no read succeeded")
 	}
-	v.pass("%s %s bounds", phrase.Count(r.Reads, "read"), phrase.Agree(r.Reads, "is within its", "are within their"))
+	v.pass("%s %s bounds", plural.Count(r.Reads, "read"), plural.Agree(r.Reads, "is within its", "are within their"))
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check/keyless"
 	"whitewater/internal/command/jepsen/edn"
 )
@@ -35,5 +35,5 @@ func (m *ids) judge(_ context.Context, v *verdict) {
 	if len(m.numbers) < 2 {
 		v.idle("fewer than two ids were returned")
 	}
-	v.pass("%s %s", phrase.Count(len(m.numbers), "id"), phrase.Agree(len(m.numbers), "is unique", "are different"))
+	v.pass("%s %s", plural.Count(len(m.numbers), "id"), plural.Agree(len(m.numbers), "is unique", "are different"))
 }

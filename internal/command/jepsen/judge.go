@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 )
 
@@ -124,14 +124,14 @@ func (r *reading) judge(ctx context.Context, h *history, name string) *verdict {
 			break
 		}
 	}
-	v.idle("the history has %s of clients, and none succeeded", phrase.Count(h.ops.length, "operation"))
+	v.idle("the history has %s of clients, and none succeeded", plural.Count(h.ops.length, "operation"))
 	switch {
 	case v.Verdict == check.NotObserved:
 		v.Verdict = check.Unknown
 	case v.Verdict == check.Fail && r.chosen > 0 && r.nameless > 0:
 		v.Verdict = check.Unknown
 		v.Summary += fmt.Sprintf("; but %s of unknown outcome %s wrote: give each invocation its value",
-			phrase.Count(r.nameless, "operation"), phrase.Agree(r.nameless, "does not say what it", "do not say what they"))
+			plural.Count(r.nameless, "operation"), plural.Agree(r.nameless, "does not say what it", "do not say what they"))
 	}
 	return v
 }
@@ -143,7 +143,7 @@ func (h *history) remark(v *verdict) {
 	}
 	if v.Verdict == check.Pass && h.widened > 0 {
 		v.Summary += fmt.Sprintf("; %s %s",
-			phrase.Count(h.widened, "operation"), phrase.Agree(h.widened, "counts from its time, which is before its line", "count from their times, which are before their lines"))
+			plural.Count(h.widened, "operation"), plural.Agree(h.widened, "counts from its time, which is before its line", "count from their times, which are before their lines"))
 	}
 	if h.skewed {
 		v.Summary += "; the clients' clocks differ, so the order is that of the lines"

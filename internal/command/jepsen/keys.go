@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/command/jepsen/edn"
 )
@@ -43,7 +43,7 @@ func (m *independent) judge(ctx context.Context, v *verdict) {
 	v.scope = ""
 	for _, worst := range []check.Verdict{check.Fail, check.Unknown, check.Pass, check.NotObserved} {
 		if count[worst] > 0 {
-			v.Verdict, v.Summary = worst, fmt.Sprintf("%s (%s: %d of %s)", first[worst], worst, count[worst], phrase.Count(len(m.models), "key"))
+			v.Verdict, v.Summary = worst, fmt.Sprintf("%s (%s: %d of %s)", first[worst], worst, count[worst], plural.Count(len(m.models), "key"))
 			break
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/txn"
 	"whitewater/internal/command/jepsen/edn"
@@ -36,7 +36,7 @@ func (m *forks) add(s step) error {
 	if writes := m.writes(s.value); writes > 0 && writes < s.value.Len() {
 		return errors.New("a transaction of long-fork either reads or writes; try --model rw-register")
 	} else if writes == 0 && s.ended == endedOK && m.groupSize > 0 && s.value.Len() != m.groupSize {
-		return fmt.Errorf("it reads %s, but --group-size is %d", phrase.Count(s.value.Len(), "key"), m.groupSize)
+		return fmt.Errorf("it reads %s, but --group-size is %d", plural.Count(s.value.Len(), "key"), m.groupSize)
 	}
 	for micro := range s.value.Items() {
 		writes := string(word(micro.Item(0))) == m.write
@@ -63,6 +63,6 @@ func (m *forks) judge(ctx context.Context, v *verdict) {
 	}
 	if m.transactions.judge(ctx, v); assumed > 0 && v.Verdict != check.Unknown {
 		v.Summary += fmt.Sprintf("; the file lacks the writes of %s that %s read, so transactions from T%d on stand for %s",
-			phrase.Count(assumed, "value"), phrase.Agree(assumed, "was", "were"), first, phrase.Agree(assumed, "it", "them"))
+			plural.Count(assumed, "value"), plural.Agree(assumed, "was", "were"), first, plural.Agree(assumed, "it", "them"))
 	}
 }

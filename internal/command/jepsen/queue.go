@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check/queue"
 	"whitewater/internal/command/jepsen/edn"
 	"whitewater/pkg/harness/load"
@@ -139,13 +139,13 @@ func (q *queues) judge(_ context.Context, v *verdict) {
 	case delivered == 0:
 		v.idle("no message was delivered")
 	case !q.total:
-		v.pass("each of %s was delivered once, after it was enqueued", phrase.Count(delivered, "message"))
+		v.pass("each of %s was delivered once, after it was enqueued", plural.Count(delivered, "message"))
 	case len(r.Missing) > 0:
 		v.pass("%s %s delivered, with %s; %d more may have gone to dequeues of unknown outcome",
-			phrase.Count(r.Acknowledged-len(r.Missing), "acknowledged message"), phrase.Agree(r.Acknowledged-len(r.Missing), "was", "were"), phrase.Count(len(r.Duplicated), "duplicate"), len(r.Missing))
+			plural.Count(r.Acknowledged-len(r.Missing), "acknowledged message"), plural.Agree(r.Acknowledged-len(r.Missing), "was", "were"), plural.Count(len(r.Duplicated), "duplicate"), len(r.Missing))
 	}
 	v.pass("all %s %s delivered, with %s",
-		phrase.Count(r.Acknowledged, "acknowledged message"), phrase.Agree(r.Acknowledged, "was", "were"), phrase.Count(len(r.Duplicated), "duplicate"))
+		plural.Count(r.Acknowledged, "acknowledged message"), plural.Agree(r.Acknowledged, "was", "were"), plural.Count(len(r.Duplicated), "duplicate"))
 }
 
 func (q *queues) judgeMissing(v *verdict, r queue.Result) {
@@ -153,7 +153,7 @@ func (q *queues) judgeMissing(v *verdict, r queue.Result) {
 	switch {
 	case len(r.Missing) > 0 && q.crashed != 0:
 		v.unknown("%s %s not delivered, but the drain in line %d may have taken %s",
-			phrase.Count(len(r.Missing), "acknowledged message"), phrase.Agree(len(r.Missing), "was", "were"), q.crashed, phrase.Agree(len(r.Missing), "it", "them"))
+			plural.Count(len(r.Missing), "acknowledged message"), plural.Agree(len(r.Missing), "was", "were"), q.crashed, plural.Agree(len(r.Missing), "it", "them"))
 	case len(lost) > r.Blind:
 		excuse := ""
 		if r.Blind > 0 {
@@ -161,10 +161,10 @@ func (q *queues) judgeMissing(v *verdict, r queue.Result) {
 		}
 		for _, op := range lost {
 			v.fail([]int{q.moves[op.ID].index, q.emptied - 1}, "%s was never delivered (%d of %s %s missing%s)",
-				q.text(op), len(lost), phrase.Count(r.Acknowledged, "acknowledged message"), phrase.Agree(len(lost), "is", "are"), excuse)
+				q.text(op), len(lost), plural.Count(r.Acknowledged, "acknowledged message"), plural.Agree(len(lost), "is", "are"), excuse)
 		}
 	case len(lost) < len(r.Missing):
 		v.unknown("%s may still be in the queue: end the history with a drain, or use --model queue",
-			phrase.Count(len(r.Missing)-len(lost), "acknowledged message"))
+			plural.Count(len(r.Missing)-len(lost), "acknowledged message"))
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/linear"
 	"whitewater/internal/command/jepsen/edn"
@@ -190,9 +190,9 @@ func linearizable(ctx context.Context, v *verdict, c check.Check, run *check.Run
 	}
 	switch {
 	case found.Verdict == check.Pass && len(v.keys) > 1:
-		v.pass("%s on %s %s linearizable", phrase.Count(h.ops.length, "operation"), phrase.Count(len(v.keys), "key"), phrase.Agree(h.ops.length, "is", "are"))
+		v.pass("%s on %s %s linearizable", plural.Count(h.ops.length, "operation"), plural.Count(len(v.keys), "key"), plural.Agree(h.ops.length, "is", "are"))
 	case found.Verdict == check.Pass:
-		v.pass("%s %s linearizable", phrase.Count(h.ops.length, "operation"), phrase.Agree(h.ops.length, "is", "are"))
+		v.pass("%s %s linearizable", plural.Count(h.ops.length, "operation"), plural.Agree(h.ops.length, "is", "are"))
 	case found.Verdict != check.Fail:
 		v.unknown("%s", found.Summary)
 	case len(part) == 0:
@@ -201,7 +201,7 @@ func linearizable(ctx context.Context, v *verdict, c check.Check, run *check.Run
 		more := ""
 		if len(v.keys) > 1 {
 			more = fmt.Sprintf(" (%d of %s %s not linearizable)",
-				max(1, found.Count), phrase.Count(len(v.keys), "key"), phrase.Agree(max(1, found.Count), "is", "are"))
+				max(1, found.Count), plural.Count(len(v.keys), "key"), plural.Agree(max(1, found.Count), "is", "are"))
 		}
 		slices.SortFunc(part[1:], func(a, b int) int { return b - a }) // a long part is cut short, and its end matters most
 		v.fail(part, "no order of the operations explains %s in line %d%s", h.text(part[0]), h.ops.at(part[0]).line, more)

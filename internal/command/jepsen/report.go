@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
@@ -77,7 +77,7 @@ func (j *Judged) View(r runfolder.Result) *view.Run {
 	run := &view.Run{
 		Model: r.Model, Scenario: r.Scenario, Again: r.Again, Folder: r.Folder, Started: r.Started, Took: time.Duration(r.Seconds * float64(time.Second)),
 		End: end, Verdict: r.Verdict, Summary: r.Summary, Story: view.Named(f, strings.ToUpper(f.Summary[:1])+strings.TrimSuffix(f.Summary[1:], ".")+"."),
-		Description:  fmt.Sprintf("A history of %s, judged by the model %s.", phrase.Count(h.ops.length, "operation"), r.Model),
+		Description:  fmt.Sprintf("A history of %s, judged by the model %s.", plural.Count(h.ops.length, "operation"), r.Model),
 		Acknowledged: r.Load, Faults: j.course.faults, Course: append([]view.Moment{{Kind: "clients", Text: "The history begins."}}, j.course.moments...),
 		Nodes: []view.Node{}, Elections: []view.Election{}, Messages: []view.Message{}, Logs: []view.Line{},
 	}
@@ -129,10 +129,10 @@ func (j *Judged) missing(run *view.Run) []string {
 		missing = append(missing, fmt.Sprintf("The charts show only 1 in %d operations. All were judged.", run.Sampled))
 	}
 	if n := j.history.nemesis.leftOut; n > 0 {
-		missing = append(missing, fmt.Sprintf("The last %s of the nemesis %s left out.", phrase.Count(n, "entry"), phrase.Agree(n, "is", "are")))
+		missing = append(missing, fmt.Sprintf("The last %s of the nemesis %s left out.", plural.Count(n, "entry"), plural.Agree(n, "is", "are")))
 	}
 	if more := j.Finding.Count - maxFailures; more > 0 {
-		missing = append(missing, fmt.Sprintf("%s %s not listed.", phrase.Count(more, "more failure"), phrase.Agree(more, "is", "are")))
+		missing = append(missing, fmt.Sprintf("%s %s not listed.", plural.Count(more, "more failure"), plural.Agree(more, "is", "are")))
 	}
 	return missing
 }

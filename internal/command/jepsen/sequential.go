@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/command/jepsen/edn"
 )
 
@@ -43,5 +43,5 @@ func (m *sequences) judge(_ context.Context, v *verdict) {
 	if m.found == 0 {
 		v.idle("no read found anything")
 	}
-	v.pass("%s found the parts of %s without a gap", phrase.Count(m.found, "read"), phrase.Agree(m.found, "its key", "their keys"))
+	v.pass("%s found the parts of %s without a gap", plural.Count(m.found, "read"), plural.Agree(m.found, "its key", "their keys"))
 }

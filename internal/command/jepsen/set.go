@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check/set"
 	"whitewater/internal/command/jepsen/edn"
 	"whitewater/pkg/harness/load"
@@ -68,7 +68,7 @@ func (m *sets) judge(_ context.Context, v *verdict) {
 	for _, e := range r.Lost {
 		v.fail([]int{m.indexes[e.Reads[0]], m.indexes[e.Known]},
 			"%s lacks %s, which was in the set before (%d of %s %s %s)",
-			which, texts[e.Value], len(r.Lost), phrase.Count(r.Judged, "element"), phrase.Agree(len(r.Lost), "is", "are"), fate)
+			which, texts[e.Value], len(r.Lost), plural.Count(r.Judged, "element"), plural.Agree(len(r.Lost), "is", "are"), fate)
 	}
 	for _, e := range r.Unexpected {
 		v.fail([]int{m.indexes[e.Read]}, "a read has %s, which nobody had added", texts[e.Value])
@@ -85,14 +85,14 @@ func (m *sets) judge(_ context.Context, v *verdict) {
 		v.idle("no read succeeded after an element was added")
 	case r.Late > 0 && !m.full:
 		v.unknown("%s %s acknowledged after the last read began: end the history with a read, or use --model set-full",
-			phrase.Count(r.Late, "element"), phrase.Agree(r.Late, "was", "were"))
+			plural.Count(r.Late, "element"), plural.Agree(r.Late, "was", "were"))
 	case m.linear:
 		v.pass("each read has all elements that were in the set when it began, %d in the end", r.Judged)
 	case r.Late > 0:
 		v.pass("the final read has all %s that %s added before it; %s %s not judged",
-			phrase.Count(r.Judged, "element"), phrase.Agree(r.Judged, "was", "were"), phrase.Count(r.Late, "later one"), phrase.Agree(r.Late, "is", "are"))
+			plural.Count(r.Judged, "element"), plural.Agree(r.Judged, "was", "were"), plural.Count(r.Late, "later one"), plural.Agree(r.Late, "is", "are"))
 	}
-	v.pass("the final read has all %s", phrase.Count(r.Judged, "element"))
+	v.pass("the final read has all %s", plural.Count(r.Judged, "element"))
 }
 
 func (m *sets) judgeOrder(v *verdict) {
@@ -103,5 +103,5 @@ func (m *sets) judgeOrder(v *verdict) {
 	if r.Judged == 0 {
 		v.idle("no read has a write that began after another was acknowledged")
 	}
-	v.pass("the reads show %s in their order", phrase.Count(r.Judged, "write"))
+	v.pass("the reads show %s in their order", plural.Count(r.Judged, "write"))
 }

@@ -3,7 +3,7 @@ package jepsen
 import (
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 )
 
@@ -56,7 +56,7 @@ func (v *verdict) fail(ops []int, format string, args ...any) {
 	v.Evidence = append(v.Evidence, text)
 	for n, i := range ops {
 		if len(v.named) == maxNamed {
-			v.note("… and %s", phrase.Count(len(ops)-n, "more operation"))
+			v.note("… and %s", plural.Count(len(ops)-n, "more operation"))
 			break
 		}
 		v.named, v.Operations = append(v.named, i), append(v.Operations, i+1)

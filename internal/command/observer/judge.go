@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/evidence/observe"
@@ -49,7 +49,7 @@ func coverage(seen *observation) []check.Finding {
 			gap("%s did not answer at %s (%s): start it, or correct the address", n.name, n.url, cause(n.err.Error()))
 		} else if len(failed) > 0 {
 			gap("%s did not answer %d of %s, first at %s (%s)",
-				n.name, len(failed), phrase.Count(len(samples), "scrape"), seen.run.Offset(failed[0].Mono), cause(failed[0].Err))
+				n.name, len(failed), plural.Count(len(samples), "scrape"), seen.run.Offset(failed[0].Mono), cause(failed[0].Err))
 		}
 	}
 	for _, member := range seen.members {
@@ -90,7 +90,7 @@ func progress(seen *observation, f check.Finding) check.Finding {
 	leader := seen.leader()
 	switch {
 	case seen.writes.lastErr != nil:
-		return finding(f.Check, check.Unknown, "after %s, %v", phrase.Count(seen.writes.acknowledged, "acknowledged write"), seen.writes.lastErr)
+		return finding(f.Check, check.Unknown, "after %s, %v", plural.Count(seen.writes.acknowledged, "acknowledged write"), seen.writes.lastErr)
 	case leader == "":
 		return finding(f.Check, check.Unknown, "the commit index is %.0f, and cannot advance without a leader", after)
 	case overdueIndex(seen, leader) > after:

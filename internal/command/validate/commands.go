@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
@@ -47,9 +47,9 @@ func (r *run) testCommand(c runfolder.Command) Row {
 			row.Advice = "it runs during faults, so it must exit with 0 if a node merely does not answer"
 		}
 	case c.Suite && c.Kind.Drives() && len(own) > 0:
-		row.Seen = fmt.Sprintf("%d of %s passed; it may fail during faults", ends[runfolder.Succeeded], phrase.Count(len(own), "run"))
+		row.Seen = fmt.Sprintf("%d of %s passed; it may fail during faults", ends[runfolder.Succeeded], plural.Count(len(own), "run"))
 	case ends[runfolder.Succeeded] > 0:
-		row.Seen = fmt.Sprintf("%d of %s succeeded", ends[runfolder.Succeeded], phrase.Count(len(own), "start"))
+		row.Seen = fmt.Sprintf("%d of %s succeeded", ends[runfolder.Succeeded], plural.Count(len(own), "start"))
 		if ends[runfolder.Killed] > 0 {
 			row.Seen += "; the others were killed at the end"
 		}

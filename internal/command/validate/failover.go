@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -135,7 +135,7 @@ func (r *run) healthy() Table {
 		return nil
 	}
 	row := Row{Name: "healthy", Result: Works, Seen: fmt.Sprintf("its calls succeeded %s, before faults and after them",
-		phrase.Count(len(r.course.Healthy), "time"))}
+		plural.Count(len(r.course.Healthy), "time"))}
 	if late := r.take(func(f check.Finding) bool { return f.Check == plan.FindHealthy }); late != "" {
 		row.Result, row.Seen, row.Advice = Fails, late, "correct `healthy`, or raise `recovery`"
 	} else if len(r.course.Healthy) == 0 {

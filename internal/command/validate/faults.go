@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/network"
 	"whitewater/internal/plan/stage"
@@ -47,7 +47,7 @@ func (r *run) traffic() Row {
 	case r.course.Served && r.failure(stepHealed) != "":
 		row.Seen = "after the cut was healed: " + r.failure(stepHealed)
 	default:
-		row.Result, row.Seen = Works, "traffic between nodes passes the harness; cutting one off hit it "+phrase.Count(int(hits), "time")
+		row.Result, row.Seen = Works, "traffic between nodes passes the harness; cutting one off hit it "+plural.Count(int(hits), "time")
 	}
 	return row
 }
@@ -77,7 +77,7 @@ func (r *run) silence(name, state string, from, to int64) Row {
 	case answered > 0:
 		return Row{
 			Name: name, Result: Fails, Seen: fmt.Sprintf("%s %s answered while all nodes were %s",
-				phrase.Count(answered, "request"), phrase.Agree(answered, "was", "were"), state),
+				plural.Count(answered, "request"), plural.Agree(answered, "was", "were"), state),
 			Advice: "`client: url` must lead to a process that `command` starts",
 		}
 	case !r.sys.Has(system.Clients):
@@ -85,7 +85,7 @@ func (r *run) silence(name, state string, from, to int64) Row {
 	case asked == 0 || !r.course.Served:
 		return Row{Name: name, Result: Unknown, Seen: "only a working client can show it"}
 	default:
-		return Row{Name: name, Result: Works, Seen: fmt.Sprintf("none of %s was answered while all nodes were %s", phrase.Count(asked, "request"), state)}
+		return Row{Name: name, Result: Works, Seen: fmt.Sprintf("none of %s was answered while all nodes were %s", plural.Count(asked, "request"), state)}
 	}
 }
 
@@ -184,13 +184,13 @@ func (r *run) disk() Row {
 			return row
 		}
 	}
-	stored := phrase.Count(files, "file") + " under ${data}"
+	stored := plural.Count(files, "file") + " under ${data}"
 	if r.sys.Compose { // the folders of a container's user cannot always be read
 		stored = "the volumes are watched"
 	}
 	switch syncs := f.Effect[stage.EffectHits]; {
 	case syncs > 0:
-		row.Result, row.Seen = Works, fmt.Sprintf("%s; %s in %v", stored, phrase.Count(int(syncs), "sync"), rounded(f.To-f.From))
+		row.Result, row.Seen = Works, fmt.Sprintf("%s; %s in %v", stored, plural.Count(int(syncs), "sync"), rounded(f.To-f.From))
 	case !r.course.Served:
 		row.Result, row.Seen = Unknown, "only a working client can show it"
 	case r.sys.Has(system.NoLoad):

@@ -7,7 +7,7 @@ import (
 	"io"
 	"os"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/harness/record"
 )
 
@@ -141,7 +141,7 @@ func decodeEvent(line []byte) (Event, error) {
 	switch e.Event {
 	case EventAppend, EventCommit, EventApply:
 		if e.First == 0 || e.Last < e.First || uint64(len(e.Entries)) != e.Last-e.First+1 {
-			return Event{}, fmt.Errorf("%s of entries %d to %d has %s", e.Event, e.First, e.Last, phrase.Count(len(e.Entries), "entry"))
+			return Event{}, fmt.Errorf("%s of entries %d to %d has %s", e.Event, e.First, e.Last, plural.Count(len(e.Entries), "entry"))
 		}
 	case EventSnapshot, EventInstall:
 		if e.Last == 0 || e.First > e.Last {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // A process must last for leastHold after it has become ready or begun to work. If an earlier one has failed after the faults, it must
@@ -26,7 +26,7 @@ func (q inquiry) doesNotLast(n *node) []Lack {
 		return nil
 	}
 	text := fmt.Sprintf("%s to keep running; it has failed %s, and exited %s with code 0",
-		look.Node, phrase.Count(look.Failures, "time"), phrase.Count(look.CleanExits, "time"))
+		look.Node, plural.Count(look.Failures, "time"), plural.Count(look.CleanExits, "time"))
 	if look.LastFailure != "" {
 		text += "; its last failure: " + look.LastFailure
 	}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/blindspot"
 	"whitewater/internal/hunt/checklist"
@@ -146,10 +146,10 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 	case c.Size() == 0 && (m.Shards == 1 || m.Shard == 0):
 		all = append(all, "there is no fault to try: "+c.whyEmpty(m))
 	case untried > 0:
-		all = append(all, fmt.Sprintf("%d of %s %s not yet tried", untried, phrase.Count(c.Size(), "fault"), phrase.Agree(untried, "is", "are")))
+		all = append(all, fmt.Sprintf("%d of %s %s not yet tried", untried, plural.Count(c.Size(), "fault"), plural.Agree(untried, "is", "are")))
 	}
 	if m.OnlyList && unjudged > 0 {
-		all = append(all, fmt.Sprintf("%d of %s could not be made or judged", unjudged, phrase.Count(c.Size(), "fault")))
+		all = append(all, fmt.Sprintf("%d of %s could not be made or judged", unjudged, plural.Count(c.Size(), "fault")))
 	}
 	return all
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 )
 
@@ -28,7 +28,7 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 		all = append(all, "no run has ended")
 	case s.Unknown > 0 && (s.Passed == 0 || 2*s.Unknown > s.Runs):
 		all = append(all, fmt.Sprintf("%d of %s %s unknown, most often for this reason: %s",
-			s.Unknown, phrase.Count(s.Runs, "run"), phrase.Agree(s.Unknown, "is", "are"), s.Unknowns[0].Text()))
+			s.Unknown, plural.Count(s.Runs, "run"), plural.Agree(s.Unknown, "is", "are"), s.Unknowns[0].Text()))
 	case s.Passed == 0:
 		all = append(all, "every run ended with a known failure")
 	case len(s.Unjudged) > 0:
@@ -40,7 +40,7 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 	case len(m.Faults) > 0 && s.Faults[0].Times == 0:
 		all = append(all, "no fault had an effect")
 	case len(s.Requests) > 0 && !slices.ContainsFunc(slices.Collect(maps.Values(s.Requests)), func(a Attempts) bool { return a.Hit }):
-		all = append(all, fmt.Sprintf("it has tried none of the %s at requests that it knows: hunt for longer", phrase.Count(len(s.Requests), "fault")))
+		all = append(all, fmt.Sprintf("it has tried none of the %s at requests that it knows: hunt for longer", plural.Count(len(s.Requests), "fault")))
 	}
 	if missing := s.MissingText(m); missing != "" {
 		all = append(all, missing)

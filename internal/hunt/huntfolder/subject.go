@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 )
 
@@ -37,7 +38,7 @@ func (m Manifest) Difference(n Manifest) string {
 	case m.Seed != n.Seed:
 		return fmt.Sprintf("the seeds are %d and %d", m.Seed, n.Seed)
 	case m.Shards != n.Shards:
-		return fmt.Sprintf("they have %d and %s", m.Shards, phrase.Count(n.Shards, "shard"))
+		return fmt.Sprintf("they have %d and %s", m.Shards, plural.Count(n.Shards, "shard"))
 	}
 	return ""
 }

@@ -12,7 +12,7 @@ import (
 	"time"
 	"unicode"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/huntfolder"
@@ -95,7 +95,7 @@ func (h *Hunt) exampleOf(g huntfolder.Group) *example {
 		e.Title = notShrunk
 	}
 	if best.Tried > 1 {
-		e.Size += fmt.Sprintf("; fails in %d of %s", best.Failed, phrase.Count(best.Tried, "run"))
+		e.Size += fmt.Sprintf("; fails in %d of %s", best.Failed, plural.Count(best.Tried, "run"))
 	}
 	if best.Otherwise > 0 {
 		e.Size += fmt.Sprintf(", and in %d more with another cause", best.Otherwise)
@@ -167,9 +167,9 @@ func lineOfAtMost(text string, most int) string {
 	return text
 }
 
-// count is [phrase.Count] with grouped digits.
+// count is [plural.Count] with grouped digits.
 func count(n int, noun string) string {
-	return digits(n) + " " + phrase.Noun(n, noun)
+	return digits(n) + " " + plural.Noun(n, noun)
 }
 
 // digits groups the digits of a count by three.

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/hunt/huntfolder"
@@ -215,10 +215,10 @@ func searchText(p hunt.Progress) string {
 	}
 	if p.ListedLeft > 0 {
 		return text + fmt.Sprintf("; %d of the checklist's %s tried, the rest in about %s",
-			p.Listed-p.ListedLeft, phrase.Count(p.Listed, "fault"), roughly(p.ListedRest))
+			p.Listed-p.ListedLeft, plural.Count(p.Listed, "fault"), roughly(p.ListedRest))
 	}
 	if p.Aims > 0 {
-		text += fmt.Sprintf("; %d of %s at requests tried", p.Tried, phrase.Count(p.Aims, "fault"))
+		text += fmt.Sprintf("; %d of %s at requests tried", p.Tried, plural.Count(p.Aims, "fault"))
 	}
 	if p.Rest > 0 && p.Left > 0 {
 		text += fmt.Sprintf(", the rest in about %s", roughly(p.Rest))

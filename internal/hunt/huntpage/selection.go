@@ -3,7 +3,7 @@ package huntpage
 import (
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/runfolder"
 )
 
@@ -22,7 +22,7 @@ func describeSelection(s runfolder.Selection) string {
 		}
 	}
 	text := fmt.Sprintf("%d of %s %s alone, so a fault meets only a test that reaches it",
-		len(s.Tests)-len(others), count(len(s.Tests), "test"), phrase.Agree(len(s.Tests)-len(others), "runs", "run"))
+		len(s.Tests)-len(others), count(len(s.Tests), "test"), plural.Agree(len(s.Tests)-len(others), "runs", "run"))
 	if len(others) > 0 {
 		text += "; these need the whole suite, which is slower: " + line(firstFew(others))
 	}

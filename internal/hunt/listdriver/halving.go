@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/judge"
@@ -40,7 +41,7 @@ func (r *round) searchFailure() error {
 		return r.run.Discard()
 	}
 	if r.d.o.HalveFor == 0 && r.checks.Verdict == check.Fail {
-		text := fmt.Sprintf("a round of %s has failed, and --shrink-for 0 leaves no time to halve it", phrase.Count(len(r.acted), "fault"))
+		text := fmt.Sprintf("a round of %s has failed, and --shrink-for 0 leaves no time to halve it", plural.Count(len(r.acted), "fault"))
 		for _, one := range r.acted {
 			one.task.settle(checklist.Outcome{Standing: checklist.Unjudged, Text: text})
 		}

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 )
 
@@ -73,7 +73,7 @@ func Submit(a Array) (*Job, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: the job asks for %s, each with %s processors for %s: change --jobs or --for, or set "+
 			"SBATCH_PARTITION, SBATCH_ACCOUNT, SBATCH_CPUS_PER_TASK or SBATCH_MEM_PER_NODE",
-			err, phrase.Count(a.Tasks, "task"), cpus, phrase.Count(a.minutes(), "minute"))
+			err, plural.Count(a.Tasks, "task"), cpus, plural.Count(a.minutes(), "minute"))
 	}
 	output = strings.TrimSpace(output)
 	id, cluster, _ := strings.Cut(output[strings.LastIndexByte(output, '\n')+1:], ";") // a site's wrapper may print lines before it

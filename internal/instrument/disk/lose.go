@@ -15,7 +15,7 @@ import (
 	"strings"
 	"syscall"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // Lose simulates a power loss: it undoes every change that is not durable. Whatever remains counts as durable from then on.
@@ -204,7 +204,7 @@ func (f *file) describeLoss() (bytes int64, text string) {
 	}
 	var parts []string
 	if bytes > 0 {
-		parts = append(parts, fmt.Sprintf("lost %s at %s", phrase.Count(bytes, "written byte"), describeSpans(written)))
+		parts = append(parts, fmt.Sprintf("lost %s at %s", plural.Count(bytes, "written byte"), describeSpans(written)))
 	}
 	if failed {
 		parts = append(parts, "a sync of them had failed")
@@ -235,7 +235,7 @@ func describeSpans(spans []span) string {
 		texts = append(texts, fmt.Sprintf("%d-%d", s.start, s.end))
 	}
 	if len(joined) > most {
-		texts = append(texts, fmt.Sprintf("and %s up to %d", phrase.Count(len(joined)-most, "more place"), joined[len(joined)-1].end))
+		texts = append(texts, fmt.Sprintf("and %s up to %d", plural.Count(len(joined)-most, "more place"), joined[len(joined)-1].end))
 	}
 	return strings.Join(texts, ", ")
 }

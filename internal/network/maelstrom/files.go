@@ -7,6 +7,8 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/base/plural"
 )
 
 // passedFiles is the number of files that a relay passes to a network.
@@ -54,5 +56,5 @@ func receiveFiles(conn net.Conn) (files []*os.File, err error) {
 	for _, file := range files {
 		err = errors.Join(err, file.Close())
 	}
-	return nil, errors.Join(fmt.Errorf("the wrong number of files has come: %d", len(files)), err)
+	return nil, errors.Join(fmt.Errorf("%s %s come", plural.Count(len(files), "file"), plural.Agree(len(files), "has", "have")), err)
 }

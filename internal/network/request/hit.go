@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"whitewater/internal/base/plural"
 )
 
 // Moment is a point at which a fault can still stop a request or its reply, or at which a connection is idle after a request.
@@ -103,13 +105,10 @@ type Hit struct {
 
 // String is that of the [Aim], with what else the fault has done.
 func (h Hit) String() string {
-	switch h.Others {
-	case 0:
+	if h.Others == 0 {
 		return h.Aim.String()
-	case 1:
-		return h.Aim.String() + ", and 1 more request ended with its connection"
 	}
-	return fmt.Sprintf("%s, and %d more requests ended with its connection", h.Aim, h.Others)
+	return fmt.Sprintf("%s, and %s ended with its connection", h.Aim, plural.Count(h.Others, "more request"))
 }
 
 // String says what has happened, as in "the reply to `POST /charges` from worker to pay was lost".

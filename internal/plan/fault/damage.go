@@ -7,7 +7,7 @@ import (
 	"path"
 	"slices"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan/fault/damage"
@@ -66,7 +66,7 @@ func (d *Damage) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]strin
 	healthy := slices.DeleteFunc(slices.Clone(voters), func(n string) bool { return slices.Contains(damaged, n) })
 	if len(healthy) <= len(voters)/2 {
 		return nil, fmt.Errorf("only %d of %s would have no damage, and no system promises to survive that: damage a minority",
-			len(healthy), phrase.Count(len(voters), "voter"))
+			len(healthy), plural.Count(len(voters), "voter"))
 	}
 	spec := damage.Spec{Files: d.Files, Bits: max(d.Bits, 1), Shorten: d.Shorten}
 	if err := checkDamageable(s, nodes, spec); err != nil {

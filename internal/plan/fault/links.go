@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/cluster"
 	"whitewater/internal/network"
@@ -100,7 +100,7 @@ func startOnLinks(ctx context.Context, s *stage.Stage, st stage.Step, f linkFaul
 // makeChanges enters a fault in the ledger, and makes its changes.
 func makeChanges(ctx context.Context, s *stage.Stage, st stage.Step, f stage.Fault, changes chaos.Changes) error {
 	on := stage.Target{OnLinks: network.EffectOf(changes, s.Cluster.AllLinks())}
-	on.Text = phrase.Count(len(on.Affected), "link")
+	on.Text = plural.Count(len(on.Affected), "link")
 	if named, ok := f.(fmt.Stringer); ok {
 		on.Text = named.String()
 	}

@@ -11,7 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/check"
@@ -184,7 +184,7 @@ func describeLoss(e *stage.Entry, node string, loss disk.Loss) {
 		e.Files, e.Details = append(e.Files, change), append(e.Details, change.String())
 	}
 	if more := len(loss.Changes) - most; more > 0 {
-		e.Details = append(e.Details, fmt.Sprintf("%s lost %s, which harness.log lists", node, phrase.Count(more, "more change")))
+		e.Details = append(e.Details, fmt.Sprintf("%s lost %s, which harness.log lists", node, plural.Count(more, "more change")))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/cluster/proxy"
 	"whitewater/internal/network"
@@ -138,7 +138,7 @@ func (t *Trigger) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]stri
 		}
 		possible = append(possible, changes...)
 	}
-	target := stage.Target{Text: "a message on " + phrase.Agree(messages, "", "one of ") + phrase.Count(messages, "link")}
+	target := stage.Target{Text: "a message on " + plural.Agree(messages, "", "one of ") + plural.Count(messages, "link")}
 	target.Affected = network.EffectOf(possible, s.Cluster.AllLinks()).Affected
 	if _, err := s.Begin(ctx, t, st, target); err != nil {
 		return nil, err
@@ -173,7 +173,7 @@ func (*Trigger) End(ctx context.Context, s *stage.Stage, e *stage.Entry) error {
 	e.Effect[stage.EffectFired] = float64(t.Fired - t.Failed)
 	if t.Failed > 0 {
 		s.Note("trigger", runfolder.Obstacle, fmt.Errorf("the proxy rejected the changes of trigger %s, %s: %s",
-			e.Name, phrase.Count(t.Failed, "time"), t.LastError))
+			e.Name, plural.Count(t.Failed, "time"), t.LastError))
 	}
 	return nil
 }

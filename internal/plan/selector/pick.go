@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // Pool contains the nodes that a selector picks from, and what their names and roles mean. All lists are in order.
@@ -130,7 +130,7 @@ func (p Pool) draw(from []string, count int) ([]string, error) {
 		return from, nil
 	}
 	if count > len(from) {
-		return nil, fmt.Errorf("the step needs %s, but can choose only from: %s", phrase.Count(count, "node"), listed(from))
+		return nil, fmt.Errorf("the step needs %s, but can choose only from: %s", plural.Count(count, "node"), listed(from))
 	}
 	shuffled := slices.Clone(from)
 	p.Rand.Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })

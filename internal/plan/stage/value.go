@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/yamlfile"
 	"whitewater/internal/plan/selector"
 )
@@ -47,7 +47,7 @@ func (v Value) OptionalNodes(s selector.Selector) {
 		case selector.IsBound(name) && !slices.Contains(v.File.Bound, name):
 			v.Unresolved("no earlier step has `as: %s`: add it to the step that picks these nodes", name)
 		case v.File.Nodes > 0 && selector.Number(name) > v.File.Nodes+v.File.Spares:
-			v.Wrong("%s is not in a cluster of %s and %s", name, phrase.Count(v.File.Nodes, "node"), phrase.Count(v.File.Spares, "spare"))
+			v.Wrong("%s is not in a cluster of %s and %s", name, plural.Count(v.File.Nodes, "node"), plural.Count(v.File.Spares, "spare"))
 		case name == selector.Rest && !slices.Contains(v.Path(), "groups"):
 			v.Wrong("rest is only for the groups of a partition: use all, with exclusions")
 		case name == selector.Clients && !v.takesClients():

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/plan/selector"
@@ -22,10 +22,10 @@ import (
 // `compacted.past` are exceptions: a log does not change while its node is not running.
 func (a *Await) conditions(since cluster.Snapshot, last uint64, p selector.Pool, excused ...string) ([]condition, error) {
 	c := conditionList{since: since, pool: p, excused: excused}
-	c.add(a.Terms > 0, stage.MayHappen, phrase.Count(a.Terms, "new term"), func(now cluster.Snapshot) bool {
+	c.add(a.Terms > 0, stage.MayHappen, plural.Count(a.Terms, "new term"), func(now cluster.Snapshot) bool {
 		return now.MaxTerm() >= since.MaxTerm()+uint64(a.Terms)
 	})
-	c.add(a.LostTerms > 0, stage.MayHappen, phrase.Count(a.LostTerms, "term")+" without a leader", func(now cluster.Snapshot) bool {
+	c.add(a.LostTerms > 0, stage.MayHappen, plural.Count(a.LostTerms, "term")+" without a leader", func(now cluster.Snapshot) bool {
 		return stage.LostTerms(since.MaxTerm(), now) >= a.LostTerms
 	})
 	c.one(a.Campaigning, stage.MayHappen, "to campaign", func(now cluster.Snapshot, n string) bool {
@@ -43,11 +43,11 @@ func (a *Await) conditions(since cluster.Snapshot, last uint64, p selector.Pool,
 	})
 
 	c.every(a.Truncated, stage.MayHappen, "to truncate the log", func(now, before cluster.View) bool { return now.Truncations > before.Truncations })
-	c.every(a.Tail.Of, stage.MayHappen, "to have "+phrase.Count(a.Tail.Entries, "uncommitted entry"), func(now, _ cluster.View) bool {
+	c.every(a.Tail.Of, stage.MayHappen, "to have "+plural.Count(a.Tail.Entries, "uncommitted entry"), func(now, _ cluster.View) bool {
 		return now.Last >= now.Commit+uint64(a.Tail.Entries)
 	})
 	behind := c.nodes(a.Behind.Of)
-	c.add(a.Behind.Of.Given(), stage.MayHappen, fmt.Sprintf("%s to lack %s", a.Behind.Of, phrase.Count(a.Behind.Entries, "entry")), func(now cluster.Snapshot) bool {
+	c.add(a.Behind.Of.Given(), stage.MayHappen, fmt.Sprintf("%s to lack %s", a.Behind.Of, plural.Count(a.Behind.Entries, "entry")), func(now cluster.Snapshot) bool {
 		return now.Committed >= lastIndex(behind, now)+uint64(a.Behind.Entries)
 	})
 	if a.Lagging.Of.Given() {
@@ -78,7 +78,7 @@ func (a *Await) conditions(since cluster.Snapshot, last uint64, p selector.Pool,
 func lagging(l LogCondition, nodes []string) condition {
 	found := ""
 	return condition{
-		what: fmt.Sprintf("%s to lag by %s", l.Of, phrase.Count(l.Entries, "entry")), mustHappen: stage.MayHappen,
+		what: fmt.Sprintf("%s to lag by %s", l.Of, plural.Count(l.Entries, "entry")), mustHappen: stage.MayHappen,
 		holds: func(now cluster.Snapshot) bool {
 			for _, n := range nodes {
 				v, best := now.Views[n], now.Views[found]
@@ -102,7 +102,7 @@ func committed(since cluster.Snapshot, n int) condition {
 		return entries
 	}
 	return condition{
-		what: phrase.Count(n, "more committed entry"), mustHappen: stage.MustHappen, needsWrites: true,
+		what: plural.Count(n, "more committed entry"), mustHappen: stage.MustHappen, needsWrites: true,
 		holds:    func(now cluster.Snapshot) bool { return sum(now) >= sum(since)+uint64(n) },
 		progress: sum,
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/observe"
@@ -49,7 +49,7 @@ func awaitOps(ctx context.Context, s *stage.Stage, n int, within time.Duration) 
 	ctx, cancel := stage.Patient(ctx, within, func() uint64 { return uint64(done()) })
 	defer cancel()
 	err := s.Load.AwaitOK(ctx, n-done())
-	return stage.TimedOut(err, fmt.Sprintf("%s: there were %d", phrase.Count(n, "acknowledged operation"), done()), within, stage.MayHappen)
+	return stage.TimedOut(err, fmt.Sprintf("%s: there were %d", plural.Count(n, "acknowledged operation"), done()), within, stage.MayHappen)
 }
 
 // awaitFired waits until a trigger has fired.

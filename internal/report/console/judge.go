@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // judge sets the headline, the tone and the problems. Nodes that were removed from the cluster and do not run are left out.
@@ -32,7 +32,7 @@ func (s *State) judge() {
 	case leader != "":
 		s.Tone, s.Headline = Degraded, fmt.Sprintf("%s, but %s leads and clients can write.", firstClause(s.Problems[0].Text), leader)
 	case len(working) < need:
-		s.Tone, s.Headline = Bad, fmt.Sprintf("Clients cannot write: %d of %s must work, and %s.", need, phrase.Count(len(voters), "node"), only(working))
+		s.Tone, s.Headline = Bad, fmt.Sprintf("Clients cannot write: %d of %s must work, and %s.", need, plural.Count(len(voters), "node"), only(working))
 	case !s.canElect(working, need):
 		s.Tone, s.Headline = Bad, "Clients cannot write: no node reaches a majority, so none can lead."
 	case s.claimant() != "":

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/report/view"
 	"whitewater/pkg/harness/load"
@@ -124,7 +124,7 @@ var functions = template.FuncMap{
 	"milliseconds": func(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) },
 	"first":        func(lost []view.LostWrite) []view.LostWrite { return lost[:min(len(lost), shownLost)] },
 	"others":       func(lost []view.LostWrite) []view.LostWrite { return lost[min(len(lost), shownLost):] },
-	"count":        phrase.Count[int],
+	"count":        plural.Count[int],
 	"drawPlot":     drawPlot,
 	"drawCycle":    drawCycle,
 	"drawSequence": drawSequence,

@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/report/view"
 	"whitewater/internal/runfolder"
@@ -112,7 +112,7 @@ func fileTable(files []view.ChangedFile) []string {
 	}
 	_ = table.Flush() // a Builder has no errors
 	if more := len(files) - maxEvidence; more > 0 {
-		fmt.Fprintf(&text, "  … %s in the report\n", phrase.Count(more, "more loss"))
+		fmt.Fprintf(&text, "  … %s in the report\n", plural.Count(more, "more loss"))
 	}
 	return strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n")
 }
@@ -134,7 +134,7 @@ func lostFiles(r runfolder.Result, failure check.Finding) (lines []string) {
 		}
 	}
 	if more := len(lines) - maxEvidence; more > 0 {
-		return append(lines[min(before, more):][:maxEvidence], fmt.Sprintf("  … %s in the report", phrase.Count(more, "more loss")))
+		return append(lines[min(before, more):][:maxEvidence], fmt.Sprintf("  … %s in the report", plural.Count(more, "more loss")))
 	}
 	return lines
 }

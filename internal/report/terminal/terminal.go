@@ -14,6 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
 	"whitewater/internal/plan/stage"
@@ -281,7 +282,7 @@ func (t *Terminal) draw(force bool) {
 	}
 	t.erase()
 	for _, l := range t.running {
-		done := fmt.Sprintf("%6d %-3s", l.progress.OK, phrase.Noun(l.progress.OK, "op"))
+		done := fmt.Sprintf("%6d %-3s", l.progress.OK, plural.Noun(l.progress.OK, "op"))
 		text := fmt.Sprintf("%-7s %-26s %6.1fs  %s  %-14s %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), done, l.progress.Phase, l.progress.Active())
 		if l.progress.Outlook != "" { // it needs the room of the other columns
 			text = fmt.Sprintf("%-7s %s %.1fs  %s", cmp.Or(l.count, "…"), l.name, time.Since(l.since).Seconds(), l.progress.Outlook)

@@ -3,7 +3,7 @@ package terminal
 import (
 	"fmt"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/runfolder"
@@ -37,7 +37,7 @@ func Totals(results []runfolder.Result) (totals []Total) {
 	}
 	if measured > 0 {
 		totals = append(totals,
-			Total{"commits", fmt.Sprintf("%s in %s", phrase.Count(committed, "entry"), phrase.Count(measured, "scenario"))},
+			Total{"commits", fmt.Sprintf("%s in %s", plural.Count(committed, "entry"), plural.Count(measured, "scenario"))},
 			Total{"elections", fmt.Sprintf("%d won", elections)},
 		)
 	}

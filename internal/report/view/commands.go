@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 )
@@ -84,7 +84,7 @@ func (r *reader) command(of runfolder.Command, all []runfolder.Execution) Comman
 		runfolder.Succeeded, runfolder.Failed, runfolder.Tolerated, runfolder.Hung, runfolder.Killed, runfolder.NoMemory, runfolder.NotStarted,
 	} {
 		if counts[outcome] > 0 {
-			words = append(words, endingOf(string(outcome))+" "+phrase.Count(counts[outcome], "time"))
+			words = append(words, endingOf(string(outcome))+" "+plural.Count(counts[outcome], "time"))
 		}
 	}
 	c.Text, c.Succeeded = cmp.Or(strings.Join(words, ", "), "did not run"), counts[runfolder.Succeeded]

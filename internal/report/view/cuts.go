@@ -39,7 +39,7 @@ func ofCut(f *Fault, over bool) string {
 		}
 	}
 	for i, to := range parts {
-		parts[i], verb = plural(list(sources[to])+verb+preposition+to, sources[to]), ""
+		parts[i], verb = withAgreeingVerb(list(sources[to])+verb+preposition+to, sources[to]), ""
 	}
 	return strings.Join(parts, ", and ")
 }

@@ -39,7 +39,7 @@ func (w faultWords) phrase(f *Fault, tense int) string {
 		if tense == 2 {
 			text = " was connected again with "
 		}
-		return plural(list(alone)+text+list(others), alone)
+		return withAgreeingVerb(list(alone)+text+list(others), alone)
 	}
 	if f.Kind == check.FaultPartition && len(f.Links) > 0 {
 		return ofCut(f, tense == 2)
@@ -52,7 +52,7 @@ func (w faultWords) phrase(f *Fault, tense int) string {
 	if len(f.Nodes) == 0 {
 		return strings.Replace(phrase[tense], "%", f.Target, 1)
 	}
-	return plural(strings.Replace(phrase[tense], "%", list(f.Nodes), 1), f.Nodes)
+	return withAgreeingVerb(strings.Replace(phrase[tense], "%", list(f.Nodes), 1), f.Nodes)
 }
 
 // ofClients describes a fault that acts only on links of the clients; "" for any other.
@@ -72,8 +72,8 @@ func (w faultWords) ofClients(f *Fault, tense int) string {
 	return "the clients were cut off from " + nodes
 }
 
-// plural corrects the verb after a list of nodes.
-func plural(text string, nodes []string) string {
+// withAgreeingVerb corrects the verb after a list of nodes.
+func withAgreeingVerb(text string, nodes []string) string {
 	if len(nodes) < 2 {
 		return text
 	}

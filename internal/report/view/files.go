@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
@@ -51,6 +51,6 @@ func (r *reader) files(failed *Check) {
 	r.run.Files = ChangedFiles(r.result, cmp.Or(failed, &Check{}).finding)
 	if more := len(r.run.Files) - maxChangedFiles; more > 0 {
 		r.run.Files = r.run.Files[:maxChangedFiles]
-		r.run.missing("%s of files by power losses %s in result.json.", phrase.Count(more, "more change"), phrase.Agree(more, "is", "are"))
+		r.run.missing("%s of files by power losses %s in result.json.", plural.Count(more, "more change"), plural.Agree(more, "is", "are"))
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
@@ -57,7 +57,7 @@ func (r *reader) logs(failed *Check) {
 		case err != nil:
 			r.run.missing("The log %s is incomplete: %v.", file, err)
 		case left > 0:
-			r.run.missing("%s of %s %s left out.", phrase.Count(left, "line"), file, phrase.Agree(left, "is", "are"))
+			r.run.missing("%s of %s %s left out.", plural.Count(left, "line"), file, plural.Agree(left, "is", "are"))
 		}
 		r.run.Logs = append(r.run.Logs, lines...)
 	}

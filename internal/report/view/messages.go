@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/chaos/event"
 )
@@ -48,7 +48,7 @@ func (r *reader) messages() {
 	}
 	if w.lost > 0 {
 		r.run.missing("%s between the nodes %s missing, because the harness was too busy to record %s.",
-			phrase.Count(w.lost, "message"), phrase.Agree(w.lost, "is", "are"), phrase.Agree(w.lost, "it", "them"))
+			plural.Count(w.lost, "message"), plural.Agree(w.lost, "is", "are"), plural.Agree(w.lost, "it", "them"))
 	}
 	if w.paused {
 		r.run.missing("Messages between the nodes are missing, because under heavy load the harness records them only part of the time. A lower rate of the load avoids this.")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/observe"
@@ -137,7 +137,7 @@ func (t narrator) around(all []Moment, failed *Check) []Moment {
 		center = slices.IndexFunc(all, func(m Moment) bool { return m.At >= *failed.At })
 	}
 	first := min(max(0, center-maxMoments*3/4), len(all)-maxMoments)
-	t.run.missing("The run has %s, which %s left out.", phrase.Count(len(all)-maxMoments, "more step"), phrase.Agree(len(all)-maxMoments, "is", "are"))
+	t.run.missing("The run has %s, which %s left out.", plural.Count(len(all)-maxMoments, "more step"), plural.Agree(len(all)-maxMoments, "is", "are"))
 	return all[first : first+maxMoments]
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
 )
@@ -38,7 +38,7 @@ func (r *reader) requests(failed *Check) {
 	if err != nil {
 		r.run.missing("The requests between the nodes cannot be read: %v.", err)
 	} else if summary.Missed > 0 {
-		r.run.missing("%s between the nodes came too fast to be recorded.", phrase.Count(summary.Missed, "request"))
+		r.run.missing("%s between the nodes came too fast to be recorded.", plural.Count(summary.Missed, "request"))
 	}
 	all := &r.run.Requests
 	for _, t := range summary.Totals {
@@ -96,7 +96,7 @@ func (r *reader) draw(totals []request.Total) {
 	if err != nil {
 		r.run.missing("The record of the requests is incomplete: %v.", err)
 	} else if removed > 0 {
-		r.run.missing("The oldest %s %s only counted.", phrase.Count(removed, "request"), phrase.Agree(removed, "is", "are"))
+		r.run.missing("The oldest %s %s only counted.", plural.Count(removed, "request"), plural.Agree(removed, "is", "are"))
 	}
 	if sequence != nil {
 		sequence.finish()

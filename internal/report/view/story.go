@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
@@ -101,15 +101,15 @@ func (r *Run) storyOfPass() string {
 	}
 	during := "without any fault"
 	if n := len(r.Faults); n > 0 {
-		during = "through " + phrase.Count(n, "fault")
+		during = "through " + plural.Count(n, "fault")
 	}
 	if r.NoLoad {
-		return fmt.Sprintf("%s went %s; %s.", phrase.Count(len(r.Nodes), "node"), during, system.OnlyHealth)
+		return fmt.Sprintf("%s went %s; %s.", plural.Count(len(r.Nodes), "node"), during, system.OnlyHealth)
 	}
 	if r.OnlyCommands {
-		return fmt.Sprintf("%s went %s, and test commands succeeded %s.", phrase.Count(len(r.Nodes), "node"), during, phrase.Count(r.CommandsSucceeded(), "time"))
+		return fmt.Sprintf("%s went %s, and test commands succeeded %s.", plural.Count(len(r.Nodes), "node"), during, plural.Count(r.CommandsSucceeded(), "time"))
 	}
-	return fmt.Sprintf("%s served %s %s, and %s found nothing wrong.", phrase.Count(len(r.Nodes), "node"), phrase.Count(ok, "operation"), during, phrase.Count(judged, "check"))
+	return fmt.Sprintf("%s served %s %s, and %s found nothing wrong.", plural.Count(len(r.Nodes), "node"), plural.Count(ok, "operation"), during, plural.Count(judged, "check"))
 }
 
 // storyOfLoss describes lost writes: "n1 acknowledged 14 writes that were gone after the power of n1 and n2 failed at 3.2 s."
@@ -122,14 +122,14 @@ func (t narrator) storyOfLoss(lost []Operation, total int) string {
 		by, last = append(by, op.Node), max(last, op.Return)
 	}
 	slices.Sort(by)
-	who, writes := list(slices.Compact(by)), phrase.Count(max(total, len(lost)), "write")
+	who, writes := list(slices.Compact(by)), plural.Count(max(total, len(lost)), "write")
 	switch {
 	case total == 0 && len(lost) == mostListed:
 		who, writes = "The cluster", "at least "+writes
 	case total > len(lost) || by[0] == "":
 		who = "The cluster"
 	}
-	text := fmt.Sprintf("%s acknowledged %s that %s gone", who, writes, map[bool]string{true: "was", false: "were"}[max(total, len(lost)) == 1])
+	text := fmt.Sprintf("%s acknowledged %s that %s gone", who, writes, plural.Agree(max(total, len(lost)), "was", "were"))
 	f := t.run.causeOfLoss(first, last)
 	if f == nil {
 		return text + " at the end."
@@ -160,7 +160,7 @@ func (f Fault) endedProcessOf(node string) bool {
 // storyOfRestart describes entries lost in a restart: "n1 came back at 2.3 s without 32 log entries that it had reported to be on its disk,
 // after the power of n1 failed at 2.1 s."
 func (t narrator) storyOfRestart(node string, at time.Duration) string {
-	text := fmt.Sprintf("%s came back at %s without %s that it had reported to be on its disk", node, seconds(at), phrase.Count(t.lives.forgot(node, at), "log entry"))
+	text := fmt.Sprintf("%s came back at %s without %s that it had reported to be on its disk", node, seconds(at), plural.Count(t.lives.forgot(node, at), "log entry"))
 	if f := t.run.causeOfLoss(at, at); f != nil && f.From < at {
 		return fmt.Sprintf("%s, after %s at %s.", text, t.words.happened(f), seconds(f.From))
 	}

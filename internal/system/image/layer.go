@@ -18,7 +18,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"whitewater/internal/base/ids"
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/reexec"
 )
 
@@ -115,7 +115,7 @@ func (u *unpacking) all(ctx context.Context, source v1.Image, digests []v1.Hash)
 		return err
 	}
 	if len(layers) != len(digests) {
-		return fmt.Errorf("it has %s, but its configuration names %d", phrase.Count(len(layers), "layer"), len(digests))
+		return fmt.Errorf("it has %s, but its configuration names %d", plural.Count(len(layers), "layer"), len(digests))
 	}
 	for i, layer := range layers {
 		name := fmt.Sprintf("layer %d of %d", i+1, len(layers))

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/cluster"
 	"whitewater/internal/plan"
@@ -119,7 +119,7 @@ func (t *series) endEarly() {
 func (t *series) counts() string {
 	c := t.c
 	return fmt.Sprintf("%d of %s failed with it (%s), and %d of %d passed without it",
-		c.Faultless.Failed, phrase.Count(c.Faultless.Runs(), "control run"), strings.Join(c.Instruments, ", "), c.Bare.Passed, c.Bare.Runs())
+		c.Faultless.Failed, plural.Count(c.Faultless.Runs(), "control run"), strings.Join(c.Instruments, ", "), c.Bare.Passed, c.Bare.Runs())
 }
 
 // precedesFaults reports whether the failed run itself shows that no fault is needed, however rare the failure is.

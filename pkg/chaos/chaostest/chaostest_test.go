@@ -187,7 +187,7 @@ func TestTail(t *testing.T) {
 	for range maxTailBytes/1024 + 3 {
 		_, _ = io.WriteString(k, line)
 	}
-	if text := k.String(); !strings.HasPrefix(text, "(lines before: 3)\nx") || len(text) > maxTailBytes+100 {
+	if text := k.String(); !strings.HasPrefix(text, "(3 lines before)\nx") || len(text) > maxTailBytes+100 {
 		t.Errorf("%d bytes kept, beginning %q", len(text), text[:40])
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/chaos"
 )
 
@@ -82,5 +83,5 @@ func (k *tail) String() string {
 	if k.dropped == 0 {
 		return k.text.String()
 	}
-	return "(lines before: " + strconv.Itoa(k.dropped) + ")\n" + k.text.String()
+	return "(" + plural.Count(k.dropped, "line") + " before)\n" + k.text.String()
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/fault"
 	"whitewater/pkg/completion"
@@ -156,10 +157,7 @@ func setupFaultRelease(flags *pflag.FlagSet) action {
 		if len(released.Links) > 0 {
 			where = " on " + shown(released.Links)
 		}
-		if released.Released == 1 {
-			return s.answer(released, "Released 1 message%s", where)
-		}
-		return s.answer(released, "Released %d messages%s", released.Released, where)
+		return s.answer(released, "Released %s%s", plural.Count(released.Released, "message"), where)
 	}
 }
 

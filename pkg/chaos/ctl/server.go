@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/chaos/event"
 )
@@ -41,11 +42,7 @@ func batch(ctx context.Context, s *session, args []string) error {
 		At      time.Time `json:"at"`
 		Results []any     `json:"results"`
 	}{applied.At, applied.Results}
-	at := applied.At.Format(time.RFC3339Nano)
-	if len(applied.Results) == 1 {
-		return s.answer(done, "Made 1 change at %s", at)
-	}
-	return s.answer(done, "Made %d changes at %s", len(applied.Results), at)
+	return s.answer(done, "Made %s at %s", plural.Count(len(applied.Results), "change"), applied.At.Format(time.RFC3339Nano))
 }
 
 func setupWatch(flags *pflag.FlagSet) action {

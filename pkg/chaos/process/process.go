@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strconv"
 	"time"
+
+	"whitewater/internal/base/plural"
 )
 
 var (
@@ -48,7 +50,7 @@ func parseStat(text []byte) (Process, error) {
 	}
 	fields := bytes.Fields(text[end+1:])
 	if len(fields) <= statStart {
-		return Process{}, fmt.Errorf("stat of a process: %.80q has only %d fields", text, len(fields))
+		return Process{}, fmt.Errorf("stat of a process: %.80q has only %s", text, plural.Count(len(fields), "field"))
 	}
 	p := Process{Command: string(text[open+1 : end])}
 	var errs [4]error

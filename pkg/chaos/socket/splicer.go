@@ -12,6 +12,8 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"whitewater/internal/base/plural"
 )
 
 // Splicer copies from socket to socket through a pipe, inside the kernel (splice(2)).
@@ -149,7 +151,7 @@ func (s *Splicer) TakeBack() ([]byte, error) {
 		switch {
 		case errors.Is(err, unix.EINTR):
 		case err != nil:
-			return nil, fmt.Errorf("take %d B back from a pipe: %w", s.pipe.held, err)
+			return nil, fmt.Errorf("take %s back from a pipe: %w", plural.Count(s.pipe.held, "byte"), err)
 		default:
 			got += n
 		}

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/sleep"
 )
 
@@ -90,7 +90,7 @@ func (r *Readers) All(ctx context.Context, reads iter.Seq2[string, Operation]) e
 	}
 	n := len(example.Attempts)
 	err := fmt.Errorf("%d of %s failed, for example that of %s after %s",
-		failed.Load(), phrase.Count(total.Load(), "final read"), example.subject(), phrase.Count(n, "attempt"))
+		failed.Load(), plural.Count(total.Load(), "final read"), example.subject(), plural.Count(n, "attempt"))
 	if n > 0 {
 		err = fmt.Errorf("%w, the last at %s: %s", err, example.Attempts[n-1].Node, example.Attempts[n-1].Err)
 	}

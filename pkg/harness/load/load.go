@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/sleep"
 	"whitewater/pkg/harness/record"
 )
@@ -229,7 +229,7 @@ func (l *Load) Drain(ctx context.Context) error {
 	case <-quiet:
 		return nil
 	case <-ctx.Done():
-		return fmt.Errorf("wait for %s in flight: %w", phrase.Count(busy, "operation"), ctx.Err())
+		return fmt.Errorf("wait for %s in flight: %w", plural.Count(busy, "operation"), ctx.Err())
 	}
 }
 

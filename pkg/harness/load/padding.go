@@ -11,7 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // padding gives keys and values the form that [Data] describes, and removes it from what is read. So the history and the checks have only
@@ -109,7 +109,7 @@ func (p *padding) names(read string) string {
 		name := valueName.FindString(read[max(0, strings.IndexByte(read, nameLetters[0])):])
 		written := p.value(name)
 		if name == "" {
-			return fmt.Sprintf("%s(%s: %.16x)", &names, phrase.Count(len(read), "unknown byte"), read)
+			return fmt.Sprintf("%s(%s: %.16x)", &names, plural.Count(len(read), "unknown byte"), read)
 		}
 		if !strings.HasPrefix(read, written) {
 			same := 0

@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+
+	"whitewater/internal/base/plural"
 )
 
 // BatchArgs are the arguments of the method Batch, which makes several independent writes in one call.
@@ -103,7 +105,7 @@ func ParseReplies(block []byte, count int) ([]Reply, error) {
 		}
 	}
 	if r.short || len(r.rest) > 0 {
-		return nil, fmt.Errorf("%w: the number of its replies is not %d", ErrBadBatch, count)
+		return nil, fmt.Errorf("%w: it does not have %s", ErrBadBatch, plural.Count(count, "reply"))
 	}
 	return replies, nil
 }

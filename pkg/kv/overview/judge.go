@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -84,12 +85,9 @@ func (c *Cluster) whyNoQuorum() string {
 		}
 		voters++
 	}
-	need := fmt.Sprintf("%d of %d voters must answer", voters/2+1, voters)
-	switch {
-	case c.Joint:
+	need := fmt.Sprintf("%d of %s must answer", voters/2+1, plural.Count(voters, "voter"))
+	if c.Joint {
 		need = "majorities of the old and of the new voters must answer"
-	case voters == 1:
-		need = "the only voter must answer"
 	}
 	return fmt.Sprintf("There is no quorum: %s, and only %s can be reached. Start or reconnect %s.",
 		need, cmp.Or(strings.Join(answering, ", "), "none"), strings.Join(silent, " or "))

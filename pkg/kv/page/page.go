@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/kv/overview"
 	"whitewater/pkg/raft/protocol"
 )
@@ -103,7 +104,7 @@ func (v view) Headline() string {
 	case v.Stall() != nil:
 		return fmt.Sprintf("Leader %s commits nothing, so writes fail", v.Leader)
 	case answering < len(v.Nodes):
-		return fmt.Sprintf("Leader %s, answers from %d of %d nodes", v.Leader, answering, len(v.Nodes))
+		return fmt.Sprintf("Leader %s, %d of %d nodes %s", v.Leader, answering, len(v.Nodes), plural.Agree(answering, "answers", "answer"))
 	case len(v.Nodes) == 1:
 		return fmt.Sprintf("Leader %s, the only node", v.Leader)
 	}

@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"sync"
 	"time"
+
+	"whitewater/internal/base/plural"
 )
 
 // Campaign runs the plans of many seeds on all processors.
@@ -96,6 +98,7 @@ func (t Totals) String() string {
 	seconds := t.Took.Seconds()
 	return fmt.Sprintf("%s in %v: %.1f seeds/s, %.1f cluster-hours per minute, %.0f checked events per second and core; "+
 		"per simulated second %.1f operations, %.2f faults, %.0f events",
-		counted(t.Seeds, "seed"), t.Took.Round(time.Millisecond), float64(t.Seeds)/seconds, t.Simulated.Hours()/t.Took.Minutes(), float64(t.Events)/seconds/cores,
+		plural.Count(t.Seeds, "seed"), t.Took.Round(time.Millisecond), float64(t.Seeds)/seconds, t.Simulated.Hours()/t.Took.Minutes(),
+		float64(t.Events)/seconds/cores,
 		float64(t.Counts["operations"])/t.Simulated.Seconds(), float64(t.Counts["faults"])/t.Simulated.Seconds(), float64(t.Events)/t.Simulated.Seconds())
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -129,7 +130,7 @@ func (f *faults) crash(s *server, fault Fault) {
 func (f *faults) fill(s *server, fault Fault) {
 	d := s.disk
 	d.free = int64(fault.Pick % uint64(2*max(0, f.r.plan.Tuning.MinFreeBytes)+1))
-	text := fmt.Sprintf("%s %s, %s free", fault.Kind, s.id, counted(d.free, "byte"))
+	text := fmt.Sprintf("%s %s, %s free", fault.Kind, s.id, plural.Count(d.free, "byte"))
 	f.lasting(fault.For, text, func() { d.fills++ }, func() { d.fills-- })
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v4"
+
+	"whitewater/internal/base/plural"
 )
 
 // maxNodes is the largest cluster, with its spares.
@@ -26,7 +28,8 @@ func ParsePlan(text []byte) (Plan, error) {
 func (p Plan) Validate() error {
 	nodes := p.Nodes + p.Spares
 	if p.Nodes < 1 || p.Spares < 0 || nodes > maxNodes {
-		return fmt.Errorf("plan: %s and %s: use at least one node, and at most %d together", counted(p.Nodes, "node"), counted(p.Spares, "spare"), maxNodes)
+		return fmt.Errorf("plan: %s and %s: use at least one node, and at most %d together",
+			plural.Count(p.Nodes, "node"), plural.Count(p.Spares, "spare"), maxNodes)
 	}
 	for i, r := range p.Requests {
 		if r.Client < 0 || r.Client >= p.Clients || !slices.Contains(requestKinds, r.Kind) {

@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"whitewater/internal/base/plural"
 )
 
 // String describes the plan: one line for each fault, and one for all requests unless they are few.
 func (p Plan) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "seed %d: %s, %s, %s, %v\n", p.Seed, counted(p.Nodes, "node"), counted(p.Spares, "spare"), counted(p.Clients, "client"), p.Duration)
+	fmt.Fprintf(&b, "seed %d: %s, %s, %s, %v\n",
+		p.Seed, plural.Count(p.Nodes, "node"), plural.Count(p.Spares, "spare"), plural.Count(p.Clients, "client"), p.Duration)
 	if set := p.settings(); len(set) > 0 {
 		fmt.Fprintf(&b, "  %s\n", strings.Join(set, ", "))
 	}
@@ -32,14 +35,6 @@ func (p Plan) String() string {
 // fewRequests is the largest number of requests that String lists one by one.
 const fewRequests = 8
 
-// counted returns "1 node" or "2 nodes". The simulator may import nothing of the harness, so it cannot use package phrase.
-func counted[N int | int64 | uint64](n N, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
-
 // settings lists what differs from an ideal network, an instant disk and the default options.
 func (p Plan) settings() []string {
 	var set []string
@@ -61,19 +56,19 @@ func (p Plan) settings() []string {
 	say(p.Disk.Latency != 0, "syncs take up to %v", p.Disk.Latency)
 	share(p.Disk.Stall, "stalled")
 	t := p.Tuning
-	say(t.SnapshotEntries != 0, "entries between snapshots: %d", t.SnapshotEntries)
-	say(t.SnapshotBytes != 0, "a snapshot each %s", counted(t.SnapshotBytes, "byte"))
-	say(t.SnapshotKeep != 0, "entries kept below a snapshot: %d", max(0, t.SnapshotKeep))
-	say(t.ChunkBytes != 0, "chunks of %s", counted(t.ChunkBytes, "byte"))
-	say(t.SegmentBytes != 0, "segments of %s", counted(t.SegmentBytes, "byte"))
+	say(t.SnapshotEntries != 0, "a snapshot each %s", plural.Count(t.SnapshotEntries, "entry"))
+	say(t.SnapshotBytes != 0, "a snapshot each %s", plural.Count(t.SnapshotBytes, "byte"))
+	say(t.SnapshotKeep != 0, "%s kept below a snapshot", plural.Count(max(0, t.SnapshotKeep), "entry"))
+	say(t.ChunkBytes != 0, "chunks of %s", plural.Count(t.ChunkBytes, "byte"))
+	say(t.SegmentBytes != 0, "segments of %s", plural.Count(t.SegmentBytes, "byte"))
 	say(t.MaxBatch != 0, "batches of %d", t.MaxBatch)
-	say(t.MaxPendingBytes != 0, "at most %s of proposals", counted(t.MaxPendingBytes, "byte"))
-	say(t.LogMemoryBytes != 0, "%s of the log in memory", counted(t.LogMemoryBytes, "byte"))
-	say(t.MinFreeBytes != 0, "%s kept free", counted(t.MinFreeBytes, "byte"))
-	say(t.MaxInflight != 0, "batches in flight: %d", t.MaxInflight)
-	say(t.SnapshotSenders != 0, "snapshots sent at once: %d", t.SnapshotSenders)
+	say(t.MaxPendingBytes != 0, "at most %s of proposals", plural.Count(t.MaxPendingBytes, "byte"))
+	say(t.LogMemoryBytes != 0, "%s of the log in memory", plural.Count(t.LogMemoryBytes, "byte"))
+	say(t.MinFreeBytes != 0, "%s kept free", plural.Count(t.MinFreeBytes, "byte"))
+	say(t.MaxInflight != 0, "%s in flight", plural.Count(t.MaxInflight, "batch"))
+	say(t.SnapshotSenders != 0, "%s sent at once", plural.Count(t.SnapshotSenders, "snapshot"))
 	say(t.ApplyLatency != 0, "applying takes up to %v", t.ApplyLatency)
-	say(t.ApplyBatch != 0, "entries applied at once: %d", t.ApplyBatch)
+	say(t.ApplyBatch != 0, "%s applied at once", plural.Count(t.ApplyBatch, "entry"))
 	say(t.LeaseReads, "reads by lease")
 	say(t.DisablePreVote, "no pre-vote")
 	say(p.Broken, "other nodes keep some links to the healed majority")
@@ -93,7 +88,7 @@ func (p Plan) requestsInShort() string {
 	}
 	slices.Sort(kinds)
 	first, last := p.Requests[0].At, p.Requests[len(p.Requests)-1].At
-	return fmt.Sprintf("%s from %v to %v on %s: %s", counted(len(p.Requests), "request"), first, last, counted(len(keys), "key"), strings.Join(kinds, ", "))
+	return fmt.Sprintf("%s from %v to %v on %s: %s", plural.Count(len(p.Requests), "request"), first, last, plural.Count(len(keys), "key"), strings.Join(kinds, ", "))
 }
 
 // String says what the fault does.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"hash/fnv"
 	"reflect"
+
+	"whitewater/internal/base/plural"
 )
 
 // Shrink looks for the smallest plan that fails the same check: with the fewest faults, then requests, then nodes and
@@ -29,7 +31,7 @@ func shrink(run func(Plan) Report, plan Plan, runs int, progress func(string)) (
 			accepted := s.accepted
 			pass.do(s)
 			if s.accepted != accepted {
-				progress(fmt.Sprintf("round %d, %s: %s left, %s", round, pass.name, size(s.plan), counted(runs-s.left, "run")))
+				progress(fmt.Sprintf("round %d, %s: %s left, %s", round, pass.name, size(s.plan), plural.Count(runs-s.left, "run")))
 			}
 		}
 		if s.left <= 0 || s.accepted == before && s.fine {
@@ -40,7 +42,7 @@ func shrink(run func(Plan) Report, plan Plan, runs int, progress func(string)) (
 }
 
 func size(p Plan) string {
-	return fmt.Sprintf("%s, %s, %s", counted(len(p.Faults), "fault"), counted(len(p.Requests), "request"), counted(p.Nodes+p.Spares, "node"))
+	return fmt.Sprintf("%s, %s, %s", plural.Count(len(p.Faults), "fault"), plural.Count(len(p.Requests), "request"), plural.Count(p.Nodes+p.Spares, "node"))
 }
 
 // shrinker holds the smallest plan found so far.

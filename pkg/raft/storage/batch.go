@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -157,7 +158,7 @@ func decodeBatch(b []byte, to records) error {
 		kind := recordType(rest[4])
 		rest = rest[recordHeadBytes:]
 		if uint64(length) > uint64(len(rest)) || length > maxRecordBytes {
-			return fmt.Errorf("record of %d B, but the batch has only %d more", length, len(rest))
+			return fmt.Errorf("record of %s, but the batch has only %d more", plural.Count(length, "byte"), len(rest))
 		}
 		if err := decodeRecord(kind, rest[:length:length], to); err != nil {
 			return err
@@ -165,7 +166,7 @@ func decodeBatch(b []byte, to records) error {
 		rest = rest[length:]
 	}
 	if len(rest) >= alignment {
-		return fmt.Errorf("%d bytes after the last record", len(rest))
+		return fmt.Errorf("%s after the last record", plural.Count(len(rest), "byte"))
 	}
 	return nil
 }
@@ -174,7 +175,7 @@ func decodeRecord(kind recordType, p []byte, to records) error {
 	switch kind {
 	case recordState:
 		if len(p) < stateHeadBytes || len(p) > stateHeadBytes+maxNameBytes {
-			return fmt.Errorf("hard state record has an invalid length of %d B", len(p))
+			return fmt.Errorf("hard state record has an invalid length of %s", plural.Count(len(p), "byte"))
 		}
 		return to.addState(protocol.HardState{
 			Term:     protocol.Term(binary.BigEndian.Uint64(p)),
@@ -182,7 +183,7 @@ func decodeRecord(kind recordType, p []byte, to records) error {
 		})
 	case recordEntry:
 		if len(p) < entryHeadBytes {
-			return fmt.Errorf("entry record has an invalid length of %d B", len(p))
+			return fmt.Errorf("entry record has an invalid length of %s", plural.Count(len(p), "byte"))
 		}
 		e := protocol.Entry{
 			Index: protocol.Index(binary.BigEndian.Uint64(p)),
@@ -196,7 +197,7 @@ func decodeRecord(kind recordType, p []byte, to records) error {
 		return to.addEntry(e)
 	case recordBase:
 		if len(p) < baseHeadBytes || len(p) > baseHeadBytes+protocol.MaxConfigurationBytes || p[44] > 1 {
-			return fmt.Errorf("invalid base record of %d B", len(p))
+			return fmt.Errorf("invalid base record of %s", plural.Count(len(p), "byte"))
 		}
 		return to.addBase(decodeBase(p))
 	}

@@ -59,8 +59,8 @@ func TestInspect_SoundDirectory(t *testing.T) {
 	}
 	all := strings.Join(records, "\n")
 	for _, line := range []string{
-		`term 2, vote "n2"`, "log compacted up to 1.95, newest snapshot at 1.100 (70100 B",
-		"entry 162 of term 2, command, 11 B",
+		`term 2, vote "n2"`, "log compacted up to 1.95, newest snapshot at 1.100 (70100 bytes",
+		"entry 162 of term 2, command, 11 bytes",
 	} {
 		if !strings.Contains(all, line) {
 			t.Errorf("no record %q", line)
@@ -199,8 +199,8 @@ func TestInspect_Configurations(t *testing.T) {
 	}
 	all := strings.Join(records, "\n")
 	for _, line := range []string{
-		"entry 4 of term 1, configuration, 8 B, checksum 1ff49363: cannot be parsed: ", ": joint: n1 (leaving), n2 (joining)",
-		"log compacted up to 1.2, newest snapshot at 1.5 (42014 B", ", configuration: n1, n2",
+		"entry 4 of term 1, configuration, 8 bytes, checksum 1ff49363: cannot be parsed: ", ": joint: n1 (leaving), n2 (joining)",
+		"log compacted up to 1.2, newest snapshot at 1.5 (42014 bytes", ", configuration: n1, n2",
 	} {
 		if !strings.Contains(all, line) {
 			t.Errorf("no record %q in\n%s", line, all)

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -144,8 +145,8 @@ func (t *tally) addBase(b base) error {
 	if text := b.snapshot.Configuration; text != "" {
 		members = "configuration: " + parseConfiguration(b.snapshot.Position, []byte(text)).String()
 	}
-	t.show("%s up to %v, newest snapshot at %v (%d B, checksum %08x), %s",
-		verb, b.compacted, b.snapshot.Position, b.snapshot.Size, b.snapshot.Checksum, members)
+	t.show("%s up to %v, newest snapshot at %v (%s, checksum %08x), %s",
+		verb, b.compacted, b.snapshot.Position, plural.Count(b.snapshot.Size, "byte"), b.snapshot.Checksum, members)
 	return nil
 }
 
@@ -158,12 +159,13 @@ func (t *tally) addEntry(e protocol.Entry) error {
 	if e.Index >= s.High.Index {
 		s.High = e.Position()
 	}
-	const line = "entry %d of term %d, %v, %d B, checksum %08x"
+	const line = "entry %d of term %d, %v, %d %s, checksum %08x"
+	unit := plural.Agree(len(e.Data), "byte", "bytes")
 	if e.Kind != protocol.EntryConfiguration {
-		t.show(line, e.Index, e.Term, e.Kind, len(e.Data), e.Checksum())
+		t.show(line, e.Index, e.Term, e.Kind, len(e.Data), unit, e.Checksum())
 		return nil
 	}
 	c := parseConfiguration(e.Position(), e.Data)
-	t.show(line+": %v", e.Index, e.Term, e.Kind, len(e.Data), e.Checksum(), c)
+	t.show(line+": %v", e.Index, e.Term, e.Kind, len(e.Data), unit, e.Checksum(), c)
 	return t.checkConfiguration(s.File, t.offset, c)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -34,7 +35,7 @@ func (m meta) checksum() uint32 {
 func (m meta) directoryID() (directoryID, error) {
 	var d directoryID
 	if hex.DecodedLen(len(m.Directory)) != len(d) {
-		return d, fmt.Errorf("directory id %w: its length is %d, not %d hex digits", errDamaged, len(m.Directory), hex.EncodedLen(len(d)))
+		return d, fmt.Errorf("directory id %w: %s, not %d", errDamaged, plural.Count(len(m.Directory), "hex digit"), hex.EncodedLen(len(d)))
 	}
 	if _, err := hex.Decode(d[:], []byte(m.Directory)); err != nil {
 		return d, fmt.Errorf("directory id %w: %w", errDamaged, err)

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -84,7 +85,7 @@ func parseSnapHeader(b []byte, d directoryID) (m protocol.SnapshotMeta, err erro
 		return m, versionError(uint64(v))
 	}
 	if block := binary.BigEndian.Uint32(b[12:]); block != snapBlockBytes {
-		return m, fmt.Errorf("snapshot header %w: blocks of %d B", errDamaged, block)
+		return m, fmt.Errorf("snapshot header %w: blocks of %s", errDamaged, plural.Count(block, "byte"))
 	}
 	if got := directoryID(b[16:32]); got != d {
 		return m, fmt.Errorf("snapshot header %w: it belongs to directory %v, not %v", errDamaged, got, d)
@@ -135,7 +136,7 @@ func readContent(h *handle, d directoryID) (c snapContent, bad int64, err error)
 	}
 	at := dataAt(meta) + meta.Size
 	if want := at + trailerBytes(meta.Size); size != want {
-		return c, min(size, want), fmt.Errorf("snapshot %w: the file has %d bytes instead of %d", errDamaged, size, want)
+		return c, min(size, want), fmt.Errorf("snapshot %w: the file has %s instead of %d", errDamaged, plural.Count(size, "byte"), want)
 	}
 	trailer := make([]byte, size-at)
 	if _, err := h.ReadAt(trailer, at); err != nil && !errors.Is(err, io.EOF) {

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"sync"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/raft/protocol"
 )
 
@@ -26,7 +27,7 @@ func (l *Log) OpenSnapshot(meta protocol.SnapshotMeta) (SnapshotReader, error) {
 	one := s.findLocked(meta)
 	if one == nil || s.closed {
 		s.mu.Unlock()
-		return nil, fmt.Errorf("%w: at %v, %d B, checksum %08x", ErrNoSnapshot, meta.Position, meta.Size, meta.Checksum)
+		return nil, fmt.Errorf("%w: at %v, %s, checksum %08x", ErrNoSnapshot, meta.Position, plural.Count(meta.Size, "byte"), meta.Checksum)
 	}
 	one.readers++ // from now on the file is not removed
 	s.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/chaos/process"
 )
 
@@ -132,7 +132,7 @@ func (f *family) insist(ctx context.Context, sig syscall.Signal, selected, done 
 		select {
 		case <-ticker.C:
 		case <-ctx.Done():
-			return fmt.Errorf("%s %s not obeyed the signal %q: %w", phrase.Count(left, "process"), phrase.Agree(left, "has", "have"), sig, ctx.Err())
+			return fmt.Errorf("%s %s not obeyed the signal %q: %w", plural.Count(left, "process"), plural.Agree(left, "has", "have"), sig, ctx.Err())
 		}
 	}
 }

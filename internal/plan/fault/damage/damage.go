@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/base/phrase"
+	"whitewater/internal/base/plural"
 )
 
 // Spec says what to do to one file.
@@ -135,7 +135,7 @@ func (f file) shorten(rank int64) (Done, error) {
 	if err != nil {
 		return Done{}, err
 	}
-	done := Done{File: f.name, Bytes: f.data - rank, Text: fmt.Sprintf("%s was cut from %d to %s", f.name, f.size, phrase.Count(at[0], "byte"))}
+	done := Done{File: f.name, Bytes: f.data - rank, Text: fmt.Sprintf("%s was cut from %d to %s", f.name, f.size, plural.Count(at[0], "byte"))}
 	return done, f.change(func(out *os.File) error { return out.Truncate(at[0]) })
 }
 

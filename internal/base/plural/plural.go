@@ -1,4 +1,4 @@
-package phrase
+package plural
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ type integer interface {
 func Count[N integer](n N, noun string) string { return fmt.Sprintf("%d %s", n, Noun(n, noun)) }
 
 // Noun returns the form of a noun that follows a number. Its plural must be regular.
-func Noun[N integer](n N, noun string) string { return Agree(n, noun, plural(noun)) }
+func Noun[N integer](n N, noun string) string { return Agree(n, noun, Of(noun)) }
 
 // Agree chooses the words that agree with a number, such as "is" or "are".
 func Agree[N integer](n N, one, many string) string {
@@ -23,7 +23,8 @@ func Agree[N integer](n N, one, many string) string {
 	return many
 }
 
-func plural(noun string) string {
+// Of returns the plural of a regular noun.
+func Of(noun string) string {
 	for _, ending := range []string{"s", "x", "ch", "sh"} {
 		if strings.HasSuffix(noun, ending) {
 			return noun + "es"

@@ -59,7 +59,7 @@ func TestCommands(t *testing.T) {
 		{[]string{"transfer", "n9"}, 1, `to="n9"`},
 		{[]string{"put", "a"}, 0, "a has revision "},
 		{[]string{"status", "--watch=1ms"}, 3, "must be at least 100ms"},
-		{[]string{"status", "more"}, 3, "wrong number of arguments (1): write raftnode status"},
+		{[]string{"status", "more"}, 3, "got 1 argument: write raftnode status"},
 		{[]string{"statuses"}, 3, `unknown command "statuses"`},
 	} {
 		code, stdout, stderr := command(test.args...)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"whitewater/internal/base/plural"
 	"whitewater/pkg/completion"
 )
 
@@ -82,7 +83,7 @@ func (c command) run(args []string, stdout, stderr io.Writer) int {
 		fmt.Fprintf(stdout, "usage: %s\n\n%s.\n\n%s", c.usage(), strings.ToUpper(c.about[:1])+c.about[1:], completion.FlagHelp(flags, helpWidth))
 		return exitOK
 	case err == nil && (flags.NArg() < c.least || c.most >= 0 && flags.NArg() > c.most):
-		err = fmt.Errorf("wrong number of arguments (%d): write %s", flags.NArg(), c.usage())
+		err = fmt.Errorf("got %s: write %s", plural.Count(flags.NArg(), "argument"), c.usage())
 	}
 	if err != nil {
 		return c.misused(stderr, err)

@@ -155,7 +155,7 @@ func (d Redis) confirm(ctx context.Context, conn redis.Conn, op *load.Operation)
 	}
 	replicas, err := redis.Int(redis.DoContext(conn, ctx, "WAIT", d.Wait, 0))
 	if err == nil && replicas < d.Wait {
-		err = fmt.Errorf("%d of %s %s confirmed it", replicas, plural.Count(d.Wait, "replica"), plural.Agree(replicas, "has", "have"))
+		err = fmt.Errorf("%d of %s have confirmed it", replicas, plural.Count(d.Wait, "replica"))
 	}
 	return err
 }

@@ -58,7 +58,7 @@ func (p Plan) settings() []string {
 	t := p.Tuning
 	say(t.SnapshotEntries != 0, "a snapshot each %s", plural.Count(t.SnapshotEntries, "entry"))
 	say(t.SnapshotBytes != 0, "a snapshot each %s", plural.Count(t.SnapshotBytes, "byte"))
-	say(t.SnapshotKeep != 0, "%s kept below a snapshot", plural.Count(max(0, t.SnapshotKeep), "entry"))
+	say(t.SnapshotKeep != 0, "%s kept below it", plural.Count(max(0, t.SnapshotKeep), "entry"))
 	say(t.ChunkBytes != 0, "chunks of %s", plural.Count(t.ChunkBytes, "byte"))
 	say(t.SegmentBytes != 0, "segments of %s", plural.Count(t.SegmentBytes, "byte"))
 	say(t.MaxBatch != 0, "batches of %d", t.MaxBatch)

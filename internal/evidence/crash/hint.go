@@ -36,8 +36,18 @@ func AboveHint(lines []string, quote string) string {
 	if strings.Contains(quote, cause) { // a quote can have a line of each output
 		return ""
 	}
-	const longest = 200 // a summary must keep room for the hint
-	return strings.TrimRight(phrase.Cut(cause, longest), " …")
+	return shorten(cause)
+}
+
+// shorten leaves room in a summary for the hint below an error. The ellipsis of a cut must stay, because a part of a secret is
+// recognised by it. It follows no space, since that would look like the sign in front of the hint.
+func shorten(cause string) string {
+	const longest = 200
+	kept, isCut := strings.CutSuffix(phrase.Cut(cause, longest), "…")
+	if !isCut {
+		return kept
+	}
+	return strings.TrimRight(kept, " …") + "…"
 }
 
 // indexOfQuote returns the last line that a quote was made of; -1 if there is none.

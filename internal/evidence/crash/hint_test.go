@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strings"
 	"testing"
+
+	"whitewater/internal/base/secret"
 )
 
 func TestAboveHint_FindsTheError(t *testing.T) {
@@ -61,5 +63,18 @@ func TestWithCause_KeepsAReasonThatLooksLikeAHint(t *testing.T) {
 	lines := []string{"fail: App.Worker[0]", "      The disk is full."}
 	if got := WithCause(lines, LastMessage(lines)); !strings.HasSuffix(got, "The disk is full.") {
 		t.Errorf("the quote is %q", got)
+	}
+}
+
+func TestWithCause_MarksACutSoThatSecretsAreHidden(t *testing.T) {
+	password := strings.Repeat("s3cret", 40)
+	for _, cause := range []string{"ERROR:  bad login with " + password, "ERROR:  " + strings.Repeat("bad login ", 40)} {
+		quote := WithCause([]string{cause, "HINT:  wait"}, "HINT:  wait")
+		if !strings.HasSuffix(quote, "… … HINT:  wait") || strings.Count(quote, " …") != 1 {
+			t.Errorf("the quote is %q", quote)
+		}
+		if hidden := secret.New(map[string]string{"DB_PASSWORD": password}).Hide(quote); strings.Contains(hidden, "s3cret") {
+			t.Errorf("the secret shows in %q", hidden)
+		}
 	}
 }

@@ -44,8 +44,8 @@ func (s *Launcher) notRun(one Scenario, dir string, err error) (runfolder.Result
 	}
 	result.Summary = "not run: " + err.Error()
 	if s.sweeps() {
-		if ended, ok := errors.AsType[*crash.Exit](err); ok && ended.Said != "" { // keep only the node's own error message
-			result.Summary = "not run: " + ended.Words()
+		if words := crash.WordsIn(err); words != "" { // keep only the node's own error message
+			result.Summary = "not run: " + words
 		}
 		return result, nil
 	}

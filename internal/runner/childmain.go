@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/base/reexec"
 	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/crash"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/child"
@@ -37,7 +38,7 @@ func childMain([]string) error {
 		_, last.Settings = errors.AsType[*cluster.SettingsError](err)
 		last.Unfit = testcmd.IsUnfitSuite(err)
 		last.Err = err.Error()
-		last.Said = wordsOfExit(err)
+		last.Said = crash.WordsIn(err)
 	}
 	tell(parent, last)
 	if last.Held {

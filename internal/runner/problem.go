@@ -47,15 +47,6 @@ func (r *run) note(ctx context.Context, where string, err error, limit yamlfile.
 	r.stage.NoteProblem(p)
 }
 
-// wordsOfExit returns the program's own words in an error; "" if that is no exit.
-func wordsOfExit(err error) string {
-	exit, ended := errors.AsType[*crash.Exit](err)
-	if !ended {
-		return ""
-	}
-	return exit.Words()
-}
-
 // problemOf returns an obstacle with the facts that an error carries.
 func problemOf(where string, err error) runfolder.Problem {
 	p := runfolder.Problem{Where: where, Kind: runfolder.Obstacle, Text: err.Error(), What: err.Error()}

@@ -21,7 +21,7 @@ func hideSecrets(folder *runfolder.Folder, sys *system.System, err error) error 
 		return err
 	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused {
-		return cluster.NewSettingsError(&crash.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(wordsOfExit(err))})
+		return cluster.NewSettingsError(&crash.Exit{Text: hider.Hide(err.Error()), Said: hider.Hide(crash.WordsIn(err))})
 	}
 	return errors.New(hider.Hide(err.Error()))
 }

@@ -65,7 +65,7 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 		for _, one := range append([]check.Finding{f}, f.More...) {
 			s := SymptomOf(one)
 			s.Shown = shownAt(f, one)
-			if !slices.ContainsFunc(distinct, func(other Symptom) bool { return other.Cause == s.Cause }) {
+			if !slices.ContainsFunc(distinct, s.repeats) {
 				distinct = append(distinct, s)
 			}
 		}
@@ -73,6 +73,13 @@ func Symptoms(findings []check.Finding) (all []Symptom) {
 	}
 	slices.SortStableFunc(all, func(a, b Symptom) int { return cmp.Compare(a.Tells(), b.Tells()) })
 	return all
+}
+
+// repeats reports whether a symptom adds nothing to an earlier one of its finding. Exits without any output have one cause, but
+// their gists tell an exit status from a signal.
+func (s Symptom) repeats(earlier Symptom) bool {
+	endsOtherwise := s.Check == plan.FindExit && !slices.Equal(s.gists, earlier.gists)
+	return s.Cause == earlier.Cause && !endsOtherwise
 }
 
 // shownAt returns when one of the failures of a finding came to light. Older folders have a time only for the first.
@@ -112,7 +119,7 @@ func SymptomOf(f check.Finding) Symptom {
 // nameByError puts its error into the names of an exit whose last words are only a hint. Many errors can have the same hint.
 // The gist stays, so that the known findings of earlier releases still match.
 func (s *Symptom) nameByError(above string) {
-	above = phrase.Cut(phrase.Kind(above), maxMessage)
+	above = phrase.Kind(above)
 	withError := func(name string) string {
 		return runfolder.CrashCause + phrase.WithError(above, strings.TrimPrefix(name, runfolder.CrashCause))
 	}

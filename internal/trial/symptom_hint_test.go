@@ -61,3 +61,14 @@ func TestSymptoms_ALaterExitHasItsOwnTime(t *testing.T) {
 		}
 	}
 }
+
+func TestSymptoms_KeepsASilentCrashAfterASilentExit(t *testing.T) {
+	silent := func(how string) check.Finding {
+		return check.Finding{Check: plan.FindExit, Verdict: check.Fail, Kind: check.KindCrash, Summary: how + ", without any output"}
+	}
+	f := silent("exit status 1")
+	f.More = []check.Finding{silent("exit status 1"), silent("signal: segmentation fault")}
+	if got := Symptoms([]check.Finding{f}); len(got) != 2 {
+		t.Errorf("the symptoms are %+v", got)
+	}
+}

@@ -33,8 +33,14 @@ type Exit struct {
 
 func (e *Exit) Error() string { return e.Text }
 
-// Words returns Said, with its error if it is only a hint.
-func (e *Exit) Words() string { return phrase.WithError(e.Above, e.Said) }
+// WordsIn returns what the process of an [Exit] has said, with its error if that is only a hint. For other errors, it returns "".
+func WordsIn(err error) string {
+	exit, isExit := errors.AsType[*Exit](err)
+	if !isExit {
+		return ""
+	}
+	return phrase.WithError(exit.Above, exit.Said)
+}
 
 // Tail returns the last lines of a file that begin at or after the byte "from". It reads at most 1 MiB, and shortens long lines.
 func Tail(path string, from int64) (lines []string, err error) {

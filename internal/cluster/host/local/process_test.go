@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/evidence/crash"
 )
 
 // The processes share their folder, as those of a restarted node do.
@@ -26,7 +27,7 @@ func TestExitText(t *testing.T) {
 		}
 		<-p.Exited()
 		end := p.End()
-		if got := p.ExitText(); got != c.want || end.Words() != c.said {
+		if got := p.ExitText(); got != c.want || crash.WordsIn(&end.Exit) != c.said {
 			t.Errorf("%s: %#v, want %q and %q", c.script, end, c.want, c.said)
 		}
 	}

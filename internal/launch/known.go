@@ -39,7 +39,7 @@ func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result, undone func(*p
 	for i, f := range r.Findings {
 		own := s.sightingsOf(f, r.Faults)
 		seen = append(seen, own...)
-		r.Findings[i].Summary = s.Accepted.Headline(f.Summary, own)
+		r.Findings[i] = trial.WithSummary(f, s.Accepted.Headline(f.Summary, own))
 		if s.Accepted.Covers(own) {
 			r.Findings[i].Verdict = check.Allowed
 			r.Findings[i].Excuse = excuseKnown

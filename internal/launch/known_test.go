@@ -38,6 +38,23 @@ func TestKnownFindings(t *testing.T) {
 	}
 }
 
+func TestKnownFindings_ProposeOnlyTheLaterExit(t *testing.T) {
+	s := &Launcher{Choices: Choices{KnownFindings: "known.yaml"}, Accepted: known.List{{Fault: "none", Failed: "node-exit: exit status #"}}}
+	first := check.Finding{Check: plan.FindExit, Verdict: check.Fail, Kind: check.KindCrash, Summary: "exit status 1"}
+	later := first
+	later.Summary = "signal: aborted"
+	first.More = []check.Finding{later}
+	r := runfolder.Result{Verdict: check.Fail, Listed: true, Findings: []check.Finding{first}}
+	s.acceptKnown(&plan.Plan{}, &r, func(*plan.Plan, string) error { return nil })
+	var out strings.Builder
+	s.adviseOnKnown([]runfolder.Result{r}, terminal.NewTerminal(&out, terminal.Style{}))
+	advice := out.String()
+	hasOnlyLater := strings.Count(advice, "failed:") == 1 && strings.Contains(advice, `failed: "node-exit: signal: aborted"`)
+	if r.Verdict != check.Fail || !hasOnlyLater || strings.Contains(advice, "did not show") {
+		t.Errorf("%s, %q", r.Verdict, advice)
+	}
+}
+
 func TestKnownFindings_SayWhatTheyMayHide(t *testing.T) {
 	s := &Launcher{Accepted: known.List{{Fault: "*", Failed: "*old"}}}
 	for name, c := range map[string]struct {

@@ -27,6 +27,15 @@ func gistsOf(f check.Finding, id Identity) []string {
 	return []string{f.Check + ": " + phrase.WithoutValues(f.Summary)}
 }
 
+// WithSummary returns a finding with another summary. It keeps its gists, although these can be made of the summary.
+func WithSummary(f check.Finding, summary string) check.Finding {
+	if summary != f.Summary {
+		f.Gists = SymptomOf(f).gists
+		f.Summary = summary
+	}
+	return f
+}
+
 // After returns the symptom with its Sightings, given the faults of its run.
 func (s Symptom) After(sys *system.System, faults []check.Fault) Symptom {
 	names := known.FaultNames(sys, faults, s.Shown)

@@ -49,8 +49,12 @@ func (l *LAN) showSent(from, to int, f frame) []request.Moment {
 
 // showWritten takes a frame that reaches its receiver.
 func (l *LAN) showWritten(from, to int, f frame) {
-	if l.watcher != nil && f.isSegment() && f.flags()&rst != 0 {
+	switch {
+	case l.watcher == nil, !f.isSegment():
+	case f.flags()&rst != 0:
 		l.watcher.Reset(l.watchedFlow(flowOf(from, to, f)))
+	case f.span() > 0:
+		l.watcher.Delivered(l.watchedFlow(flowOf(from, to, f)), f.seq(), f.span())
 	}
 }
 

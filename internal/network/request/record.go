@@ -82,6 +82,8 @@ type Record struct {
 	Behind time.Duration `json:"behind,omitempty"`
 	Marks  []Mark        `json:"marks,omitempty"` // a [Tally] makes them from Content
 	Allows []Action      `json:"-"`               // those of [Errors] that were usual at it, if that was looked up, and CutReply
+	// Connecting is how long the caller had waited for the connection, if this is its first request. It is not stored.
+	Connecting time.Duration `json:"-"`
 	// ReplyBegan means that the callee has begun to answer, and so has done its work. It is not stored.
 	ReplyBegan bool    `json:"-"`
 	Content    Content `json:"-"`
@@ -89,6 +91,9 @@ type Record struct {
 
 // IsAwaited reports whether the caller is known to wait for a reply.
 func (r Record) IsAwaited() bool { return !r.IsTurn() && !r.Lone }
+
+// MayBeStream reports whether the callee has sent only a part of the reply. It may never mean to end it.
+func (r Record) MayBeStream() bool { return r.ReplyBegan && r.Replied == 0 }
 
 // IsUnanswered reports whether the caller is known to lack a reply that was due.
 func (r Record) IsUnanswered() bool {

@@ -375,7 +375,9 @@ func (e *experiments) tryUnder(ctx context.Context, o outage, limit time.Duratio
 func (e *experiments) awaitStuckRequest(ctx context.Context) {
 	const pause = 100 * time.Millisecond
 	began := record.Monotonic()
-	isStuck := func(r request.Record) bool { return !r.IsTurn() && time.Duration(r.Ended-r.Sent) > e.study.Patience }
+	isStuck := func(r request.Record) bool {
+		return !r.IsTurn() && !r.MayBeStream() && time.Duration(r.Ended-r.Sent) > e.study.Patience
+	}
 	for sleep.For(ctx, pause) == nil {
 		if slices.ContainsFunc(e.Requests.OfClients(began), isStuck) {
 			return

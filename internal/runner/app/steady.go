@@ -100,7 +100,7 @@ func (s *Steady) noteOpen(now int64) {
 	}
 	var open []steady.Request
 	for _, r := range s.requests.OfClients(0) {
-		if r.IsAwaited() {
+		if r.IsAwaited() && !r.MayBeStream() {
 			open = append(open, steady.Request{From: r.From, To: r.To, Name: r.Name, Took: time.Duration(now - r.Sent)})
 		}
 	}

@@ -165,7 +165,8 @@ func (c *Composer) ExperimentWithSuite(ctx context.Context) (runfolder.Execution
 // HasSuiteCalled reports whether the suite has sent a request since a moment, or still waits for a reply.
 func (c *Composer) HasSuiteCalled(since int64) bool {
 	_, lastSent := c.tape.times()
-	return lastSent >= since || slices.ContainsFunc(c.openRequests(), func(r request.Record) bool { return !r.IsTurn() || r.Sent >= since })
+	isCalling := func(r request.Record) bool { return r.Sent >= since || (!r.IsTurn() && !r.MayBeStream()) }
+	return lastSent >= since || slices.ContainsFunc(c.openRequests(), isCalling)
 }
 
 // beginSuite repeats the suite as load. A run is killed only if it hangs, because it then cannot clean up. A suite may need seconds to

@@ -35,11 +35,14 @@ func (t *tape) begin() {
 func (t *tape) add(r request.Record) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if r.Sent < t.began { // an earlier try has given it up
+	asked := r.Sent - int64(r.Connecting) // a test also waits for its connection
+	if asked < t.began {                  // an earlier try has given it up
 		return
 	}
 	t.lastSent = max(t.lastSent, r.Sent)
-	t.present.Add(t.reader.ReadCall(r))
+	one := t.reader.ReadCall(r)
+	one.Sent = asked
+	t.present.Add(one)
 }
 
 // ReadCall tells what a request of the suite means for its test.
@@ -74,7 +77,7 @@ func (t *tape) end() (suite.Try, []suite.Write) {
 	return t.present.Try(), t.present.Writes()
 }
 
-// openRequests returns those of the suite's present try that have no reply yet.
+// openRequests returns those of the suite's present try that lack their whole reply.
 func (c *Composer) openRequests() []request.Record {
 	began, _ := c.tape.times()
 	return c.o.Open(began)

@@ -86,6 +86,8 @@ func (c *connection) newCall(name string) *call {
 	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: shortened(name)}
 	one.Connection = c.number
 	one.Sent = c.watcher.now()
+	one.Connecting = c.handshake
+	c.handshake = 0
 	one.Content = &one.Record.Content
 	one.step = c.transactions.Ask(one.Name, c.purposeOf(one.Kind), len(c.open) > 0)
 	c.watcher.pending++

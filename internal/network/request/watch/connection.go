@@ -5,6 +5,7 @@ import (
 	"container/list"
 	"maps"
 	"slices"
+	"time"
 
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
@@ -29,6 +30,7 @@ type connection struct {
 	replied    []*call        // whose replies are not acknowledged, in order
 	told       []*call        // that need no reply, and that the callee's machine has not acknowledged, in order
 	connecting *call          // until the caller has the callee's first answer
+	handshake  time.Duration  // how long that took, until the first request has taken it over
 	turn       *call          // the open one
 
 	usage        usage
@@ -41,6 +43,7 @@ type connection struct {
 func (c *connection) fromCaller(s Segment) {
 	if c.connecting != nil && s.ACK && !s.RST {
 		delete(c.open, c.connecting)
+		c.handshake = time.Duration(c.watcher.now() - c.connecting.Sent)
 		c.connecting, c.replies.first = nil, s.Acked
 		c.watcher.pending--
 	}

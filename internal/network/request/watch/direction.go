@@ -12,6 +12,7 @@ const maxEarly = 32
 type direction struct {
 	first       uint32 // the sequence number of the first byte
 	sent, acked int64  // bytes; the end counts as one
+	delivered   int64  // likewise: what the receiver has got without a gap
 	ended       bool
 	early       []Segment
 	reader      *reader // nil without a parser
@@ -32,6 +33,16 @@ func (d *direction) acknowledge(s Segment) {
 		d.acked = max(d.acked, d.position(s.Acked))
 	}
 }
+
+// deliver ignores a segment behind a gap. Its receiver acknowledges it as soon as the gap is filled.
+func (d *direction) deliver(seq, span uint32) {
+	if at := d.position(seq); at <= d.arrived() {
+		d.delivered = max(d.delivered, at+int64(span))
+	}
+}
+
+// arrived returns how many bytes the other side is known to have.
+func (d *direction) arrived() int64 { return max(d.acked, d.delivered) }
 
 // hasClosed reports whether the other side knows of the end.
 func (d *direction) hasClosed() bool { return d.ended && d.acked >= d.sent }

@@ -113,6 +113,15 @@ func (w *Watcher) isFlooded(requests int) bool {
 	return requests > 0 && w.pending > maxPending || requests > 1 && w.paced-w.now() > maxBurst*interval
 }
 
+// Delivered says that a segment has reached its receiver, which may acknowledge it later. "span" is how many sequence numbers it uses.
+func (w *Watcher) Delivered(f Flow, seq, span uint32) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if c := w.byFlow[f.opposite()]; c != nil && c.connecting == nil {
+		c.replies.deliver(seq, span)
+	}
+}
+
 // Reset says that a reset has reached its receiver, which nobody acknowledges, or that a fault has closed the connection for it.
 func (w *Watcher) Reset(f Flow) {
 	w.mu.Lock()
@@ -135,39 +144,6 @@ func (w *Watcher) Rebooted(node string) {
 			c.calleeEnded = cmp.Or(c.calleeEnded, w.now())
 		}
 	}
-}
-
-// GivenUp returns the requests without a reply whose callers have closed their side some time ago, each only once. A server that hangs
-// never closes its own, so these would otherwise be reported only at the end. They are still reported when they end.
-func (w *Watcher) GivenUp(ago time.Duration) (all []request.Record) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, c := range w.byFlow {
-		if c.callerEnded == 0 || time.Duration(w.now()-c.callerEnded) < ago {
-			continue
-		}
-		for one := range c.open {
-			if !one.givenUp && !one.begun {
-				one.givenUp = true
-				all = append(all, request.Record{Kind: one.Kind, Sent: one.Sent, Ended: c.callerEnded, Outcome: request.Abandoned})
-			}
-		}
-	}
-	return all
-}
-
-// Waiting returns the requests that a machine has sent since a moment, and whose replies have not begun. They are reported when they end.
-func (w *Watcher) Waiting(from string, since int64) (all []request.Record) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for f, c := range w.byFlow {
-		for one := range c.open {
-			if f.From == from && one.Sent >= since && !one.begun {
-				all = append(all, request.Record{Kind: one.Kind, Sent: one.Sent, Ended: w.now(), Outcome: request.Open})
-			}
-		}
-	}
-	return all
 }
 
 // deadAfter is how long a caller may take to acknowledge the end of a connection.

@@ -42,17 +42,6 @@ func TestWatcher_Outcomes(t *testing.T) {
 	}
 }
 
-func TestWatcher_GivenUp(t *testing.T) {
-	w := newNetwork().dial()
-	w.send(caller, []byte(post))
-	waiting := w.GivenUp(0)
-	w.send(caller, nil)
-	first, again := w.GivenUp(0), w.GivenUp(0)
-	if len(waiting) != 0 || len(first) != 1 || first[0].Name != "POST /orders/{}" || len(again) != 0 {
-		t.Errorf("before the close %v, after it %v, and then %v", waiting, first, again)
-	}
-}
-
 func TestWatcher_SegmentsInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newNetwork().dial()

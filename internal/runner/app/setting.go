@@ -25,7 +25,7 @@ func (s Setting) recovery() time.Duration {
 type Requests interface {
 	// Follow shows each further request to a function, which must not block.
 	Follow(func(request.Record))
-	// OfClients returns the requests that the clients have sent since a moment, and whose whole replies they lack.
+	// OfClients returns the requests that the clients have sent since a moment, and for whose replies they still wait.
 	OfClients(since int64) []request.Record
 	// GivenUp returns the requests whose callers have closed their side of the connection at least so long ago.
 	GivenUp(ago time.Duration) []request.Record

@@ -91,7 +91,7 @@ func (l *Requests) Summarize() {
 	}
 }
 
-// OfClients returns the requests that the clients have sent since a moment, and whose whole replies they lack.
+// OfClients returns the requests that the clients have sent since a moment, and for whose replies they still wait.
 func (l *Requests) OfClients(since int64) []request.Record {
 	if l.watcher == nil {
 		return nil

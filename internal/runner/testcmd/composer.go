@@ -51,7 +51,7 @@ type Options struct {
 	Tests        Tests
 	// IsRestarting makes the suite, as load, pause after a failure. It would take the processors from a node that starts. It may be nil.
 	IsRestarting func() bool
-	// Open returns the requests of the suite's machine that were sent since a moment, and lack their whole reply. It may be nil.
+	// Open returns the requests of the suite's machine that were sent since a moment, and still wait for their reply. It may be nil.
 	Open     func(since int64) []request.Record
 	Recovery time.Duration // how long the system may need until the suite or an eventually_ command passes
 

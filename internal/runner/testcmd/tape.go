@@ -77,7 +77,7 @@ func (t *tape) end() (suite.Try, []suite.Write) {
 	return t.present.Try(), t.present.Writes()
 }
 
-// openRequests returns those of the suite's present try that lack their whole reply.
+// openRequests returns those of the suite's present try that still wait for their reply.
 func (c *Composer) openRequests() []request.Record {
 	began, _ := c.tape.times()
 	return c.o.Open(began)

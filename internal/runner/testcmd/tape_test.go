@@ -23,7 +23,7 @@ func TestTape_CountsTheWaitForAConnection(t *testing.T) {
 	}
 }
 
-func TestTape_TakesAnUnfinishedReplyForAnError(t *testing.T) {
+func TestTape_TakesAReplyThatIsCutOffForAnError(t *testing.T) {
 	for name, replied := range map[string]int64{"lost": 1, "half": 0} {
 		b := suiteBed(t, "true")
 		b.tape.begin()

@@ -27,6 +27,7 @@ type call struct {
 	firstName            string // see [request.Moment]
 	requestEnd, replyEnd int64  // positions in the two directions
 	begun                bool   // its reply
+	isLeft               bool   // see connection.leaveStreams
 	givenUp              bool   // see Watcher.GivenUp
 	lastMoment           int    // its index among those of its segment
 	cut                  cut

@@ -58,8 +58,9 @@ func (c *connection) fromCaller(s Segment) {
 		c.close(request.Closed)
 	case s.RST:
 		c.close(request.Abandoned)
-	case s.FIN: // it may still be reading
-		c.callerEnded = cmp.Or(c.callerEnded, c.watcher.now())
+	case s.FIN && c.callerEnded == 0: // it may still be reading
+		c.callerEnded = c.watcher.now()
+		c.leaveStreams()
 	}
 }
 

@@ -1,7 +1,6 @@
 package watch
 
 import (
-	"cmp"
 	"time"
 
 	"whitewater/internal/network/request"
@@ -28,8 +27,8 @@ func (w *Watcher) GivenUp(ago time.Duration) (all []request.Record) {
 	return all
 }
 
-// Waiting returns the requests that a machine has sent since a moment, and whose whole replies it lacks. A fault may keep a reply from it
-// that the callee has sent. They are reported when they end.
+// Waiting returns the requests that a machine has sent since a moment, and whose replies have not begun, or are kept from it. They are
+// reported when they end.
 func (w *Watcher) Waiting(from string, since int64) (all []request.Record) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -46,10 +45,12 @@ func (w *Watcher) Waiting(from string, since int64) (all []request.Record) {
 	return all
 }
 
-// waiting leaves out a reply that has arrived, and only lacks its acknowledgement.
+// waiting leaves out a reply that only lacks its acknowledgement, and a stream that flows or that its caller has left.
 func (c *connection) waiting() (all []*call) {
 	for one := range c.open {
-		all = append(all, one)
+		if !one.begun || (c.isCutOff() && !one.isLeft) {
+			all = append(all, one)
+		}
 	}
 	for _, one := range c.replied {
 		if !one.Lone && one.replyEnd > c.replies.arrived() {
@@ -59,14 +60,25 @@ func (c *connection) waiting() (all []*call) {
 	return all
 }
 
+// isCutOff reports whether the caller lacks something that the callee has sent, or the callee can send no more.
+func (c *connection) isCutOff() bool {
+	return c.replies.sent > c.replies.arrived() || c.calleeEnded != 0
+}
+
+// leaveStreams says that the caller closes its side. A server may notice that much later, and a fault until then hits nobody.
+func (c *connection) leaveStreams() {
+	if c.isCutOff() {
+		return
+	}
+	for one := range c.open {
+		one.isLeft = one.begun
+	}
+}
+
 // soFar leaves out the content, which the parser may still change.
 func (one *call) soFar() request.Record {
-	r := request.Record{
+	return request.Record{
 		Kind: one.Kind, Call: one.Call, Outcome: request.Open,
 		Connecting: one.Connecting, Sent: one.Sent, ReplyBegan: one.begun, Replied: one.Replied, Ended: one.on.watcher.now(),
 	}
-	if r.MayBeStream() { // its server may notice only much later that the caller has had enough
-		r.Ended = cmp.Or(one.on.callerEnded, r.Ended)
-	}
-	return r
 }

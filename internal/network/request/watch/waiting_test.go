@@ -52,7 +52,6 @@ func TestWaiting_ListsWhatTheCallerLacks(t *testing.T) {
 		"end lost":              {func(w *wire) { w.reply(created[:20])(); w.reply(created[20:]) }, lost},
 		"beginning lost":        {func(w *wire) { w.reply(created[:20]); w.reply(created[20:])() }, lost},
 		"delivered in parts":    {func(w *wire) { w.reply(created[:20])(); w.reply(created[20:])() }, ""},
-		"only half was sent":    {func(w *wire) { w.reply(halfReply)() }, "began true, stream true"},
 		"the second reply lost": {func(w *wire) { w.send(caller, []byte(post)); w.reply(created)(); w.reply(created) }, lost},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -68,15 +67,33 @@ func TestWaiting_ListsWhatTheCallerLacks(t *testing.T) {
 	}
 }
 
-func TestWaiting_EndsAStreamWhenItsCallerLeaves(t *testing.T) {
-	w := newNetwork().dial()
-	defer w.Close()
-	w.send(caller, []byte(post))
-	w.send(callee, []byte(halfReply))
-	w.send(caller, nil)
-	w.clock += int64(time.Minute)
-	if got := w.Waiting("api", 0); len(got) != 1 || time.Duration(got[0].Ended-got[0].Sent) > time.Second {
-		t.Errorf("%+v", got)
+func TestWaiting_ListsAStreamOnlyIfItIsCutOff(t *testing.T) {
+	const cutOff = "began true, stream true"
+	leave := func(w *wire) {
+		s := w.segment(caller, nil)
+		s.FIN = true
+		s.Acked = w.byFlow[s.Flow].replies.first + uint32(len(halfReply))
+		w.Sent(s)
+	}
+	for name, c := range map[string]struct {
+		then func(*wire)
+		want string
+	}{
+		"it flows":                {func(w *wire) { w.reply("x")() }, ""},
+		"its caller has left":     {leave, ""},
+		"a loss after that":       {func(w *wire) { leave(w); w.reply("x"); leave(w) }, ""},
+		"a power loss after that": {func(w *wire) { leave(w); w.Rebooted("db") }, ""},
+		"a loss":                  {func(w *wire) { w.reply("x"); leave(w) }, cutOff},
+		"a power loss":            {func(w *wire) { w.Rebooted("db"); leave(w) }, cutOff},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newNetwork().dial()
+			defer w.Close()
+			w.send(caller, []byte(post))
+			w.send(callee, []byte(halfReply))
+			c.then(w)
+			want(t, w.waitingStory(), c.want)
+		})
 	}
 }
 

@@ -159,7 +159,10 @@ func (l *LAN) send(n *lane, f frame) {
 	}
 	if !cut {
 		l.write(n.from, n.to, f)
-	} else if answer := f.refusal(); refused && answer != nil {
+		return
+	}
+	l.showCut(n.from, n.to, f)
+	if answer := f.refusal(); refused && answer != nil {
 		l.write(n.to, n.from, answer)
 		if f.isSegment() && f.flags()&ack != 0 {
 			l.write(n.from, n.to, f.reset())

@@ -53,8 +53,15 @@ func (l *LAN) showWritten(from, to int, f frame) {
 	case l.watcher == nil, !f.isSegment():
 	case f.flags()&rst != 0:
 		l.watcher.Reset(l.watchedFlow(flowOf(from, to, f)))
-	case f.span() > 0:
+	default:
 		l.watcher.Delivered(l.watchedFlow(flowOf(from, to, f)), f.seq(), f.span())
+	}
+}
+
+// showCut takes a frame that a cut stops.
+func (l *LAN) showCut(from, to int, f frame) {
+	if l.watcher != nil && f.isSegment() {
+		l.watcher.Cut(l.watchedFlow(flowOf(from, to, f)))
 	}
 }
 

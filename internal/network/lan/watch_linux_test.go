@@ -3,6 +3,7 @@ package lan
 import (
 	"io"
 	"net"
+	"slices"
 	"testing"
 	"time"
 
@@ -39,16 +40,16 @@ func TestWatch_TellsALostReplyFromALateAcknowledgement(t *testing.T) {
 	}
 
 	pass(client, server, get)
+	pass(server, client, "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n")
 	must(t, l.SetPower("n2", false))
-	_, err = io.WriteString(server, ok)
-	must(t, err)
-	for began := time.Now(); ; time.Sleep(time.Millisecond) {
-		got := watcher.Waiting("n1", 0)
-		if len(got) != 1 || time.Since(began) > patience {
-			t.Fatalf("the reply is lost, but the client waits for %+v", got)
-		}
-		if got[0].Replied != 0 {
-			return
+	for _, isStream := range []bool{true, false} { // each byte of the body is lost
+		_, err = io.WriteString(server, "x")
+		must(t, err)
+		isListed := func(r request.Record) bool { return r.MayBeStream() == isStream }
+		for began := time.Now(); !slices.ContainsFunc(watcher.Waiting("n1", 0), isListed); time.Sleep(time.Millisecond) {
+			if time.Since(began) > patience {
+				t.Fatalf("the reply is lost, but the client waits for %+v", watcher.Waiting("n1", 0))
+			}
 		}
 	}
 }

@@ -13,6 +13,7 @@ type direction struct {
 	first       uint32 // the sequence number of the first byte
 	sent, acked int64  // bytes; the end counts as one
 	delivered   int64  // likewise: what the receiver has got without a gap
+	isCut       bool   // the last segment did not get through
 	ended       bool
 	early       []Segment
 	reader      *reader // nil without a parser
@@ -34,8 +35,9 @@ func (d *direction) acknowledge(s Segment) {
 	}
 }
 
-// deliver ignores a segment behind a gap. Its receiver acknowledges it as soon as the gap is filled.
+// deliver does not count the bytes behind a gap. Their receiver acknowledges them as soon as the gap is filled.
 func (d *direction) deliver(seq, span uint32) {
+	d.isCut = false
 	if at := d.position(seq); at <= d.arrived() {
 		d.delivered = max(d.delivered, at+int64(span))
 	}

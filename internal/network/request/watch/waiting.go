@@ -53,16 +53,16 @@ func (c *connection) waiting() (all []*call) {
 		}
 	}
 	for _, one := range c.replied {
-		if !one.Lone && one.replyEnd > c.replies.arrived() {
+		if !one.Lone && !one.isLeft && one.replyEnd > c.replies.arrived() {
 			all = append(all, one)
 		}
 	}
 	return all
 }
 
-// isCutOff reports whether the caller lacks something that the callee has sent, or the callee can send no more.
+// isCutOff reports whether a stream cannot go on. One that is only delayed can.
 func (c *connection) isCutOff() bool {
-	return c.replies.sent > c.replies.arrived() || c.calleeEnded != 0
+	return c.requests.isCut || c.replies.isCut || c.calleeEnded != 0
 }
 
 // leaveStreams says that the caller closes its side. A server may notice that much later, and a fault until then hits nobody.

@@ -79,12 +79,16 @@ func TestWaiting_ListsAStreamOnlyIfItIsCutOff(t *testing.T) {
 		then func(*wire)
 		want string
 	}{
-		"it flows":                {func(w *wire) { w.reply("x")() }, ""},
-		"its caller has left":     {leave, ""},
-		"a loss after that":       {func(w *wire) { leave(w); w.reply("x"); leave(w) }, ""},
-		"a power loss after that": {func(w *wire) { leave(w); w.Rebooted("db") }, ""},
-		"a loss":                  {func(w *wire) { w.reply("x"); leave(w) }, cutOff},
-		"a power loss":            {func(w *wire) { w.Rebooted("db"); leave(w) }, cutOff},
+		"it flows":                  {func(w *wire) { w.reply("x")() }, ""},
+		"it is delayed":             {func(w *wire) { w.reply("x"); leave(w) }, ""},
+		"its caller has left":       {leave, ""},
+		"its end follows late":      {func(w *wire) { leave(w); w.reply(" more") }, ""},
+		"a cut after that":          {func(w *wire) { leave(w); w.Cut(w.flows[callee]); leave(w) }, ""},
+		"a power loss after that":   {func(w *wire) { leave(w); w.Rebooted("db") }, ""},
+		"a cut that has ended":      {func(w *wire) { w.Cut(w.flows[callee]); w.reply("x")() }, ""},
+		"a cut":                     {func(w *wire) { w.Cut(w.flows[callee]); leave(w) }, cutOff},
+		"a cut of acknowledgements": {func(w *wire) { w.Cut(w.flows[caller]); w.reply("x")(); leave(w) }, cutOff},
+		"a power loss":              {func(w *wire) { w.Rebooted("db"); leave(w) }, cutOff},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newNetwork().dial()

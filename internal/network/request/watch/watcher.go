@@ -117,8 +117,29 @@ func (w *Watcher) isFlooded(requests int) bool {
 func (w *Watcher) Delivered(f Flow, seq, span uint32) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if c := w.byFlow[f.opposite()]; c != nil && c.connecting == nil {
-		c.replies.deliver(seq, span)
+	if d := w.directionOf(f); d != nil {
+		d.deliver(seq, span)
+	}
+}
+
+// Cut says that a cut has stopped a segment.
+func (w *Watcher) Cut(f Flow) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if d := w.directionOf(f); d != nil {
+		d.isCut = true
+	}
+}
+
+// directionOf returns nil unless the flow belongs to an established connection.
+func (w *Watcher) directionOf(f Flow) *direction {
+	switch c := w.of(f); {
+	case c == nil, c.connecting != nil:
+		return nil
+	case c.flow == f:
+		return &c.requests
+	default:
+		return &c.replies
 	}
 }
 

@@ -88,7 +88,10 @@ type Request struct {
 	Refused     bool   // see [Stop]
 	Unsent      bool   // it is an attempt to connect
 	Sent, Ended int64
+	Connecting  time.Duration // how long it had waited for its connection before it was sent
 }
+
+func (r Request) took() time.Duration { return r.Connecting + time.Duration(r.Ended-r.Sent) }
 
 // Write is the nth request with a name in a try.
 type Write struct {
@@ -147,7 +150,7 @@ func (t *Tape) Add(r Request) {
 	}
 	t.notePoll(r)
 	t.last = r.Ended
-	t.try.Slowest = max(t.try.Slowest, time.Duration(r.Ended-r.Sent))
+	t.try.Slowest = max(t.try.Slowest, r.took())
 	t.try.Waited = max(t.try.Waited, time.Duration(t.last-t.since))
 	t.try.Idle = max(t.try.Idle, t.idle)
 }
@@ -197,7 +200,7 @@ func (t *Tape) noteError(r Request, nth int) {
 
 // noteSuccess forgets the stops of a request that has just failed, if this is its repetition.
 func (t *Tape) noteSuccess(r Request) {
-	t.try.Served += time.Duration(r.Ended - r.Sent)
+	t.try.Served += r.took()
 	if t.failing != "" && r.Name == t.failing {
 		t.try.Retried += len(t.try.Stops) - t.failingFrom
 		t.try.Stops = t.try.Stops[:t.failingFrom]

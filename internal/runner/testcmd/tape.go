@@ -35,14 +35,11 @@ func (t *tape) begin() {
 func (t *tape) add(r request.Record) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	asked := r.Sent - int64(r.Connecting) // a test also waits for its connection
-	if asked < t.began {                  // an earlier try has given it up
+	if r.Sent-int64(r.Connecting) < t.began { // an earlier try has given it up
 		return
 	}
 	t.lastSent = max(t.lastSent, r.Sent)
-	one := t.reader.ReadCall(r)
-	one.Sent = asked
-	t.present.Add(one)
+	t.present.Add(t.reader.ReadCall(r))
 }
 
 // ReadCall tells what a request of the suite means for its test.
@@ -50,6 +47,7 @@ func (reader *Reader) ReadCall(r request.Record) suite.Request {
 	p := reader.purposes.of(r.Kind)
 	one := suite.Request{Name: r.Name, Writes: p.MayWrite, Opaque: r.IsTurn() || r.Outcome == request.Unseen, Sent: r.Sent, Ended: r.Ended}
 	one.Removes = p.Removes
+	one.Connecting = r.Connecting
 	one.Answer = cmp.Or(r.Status, "ok")
 	if r.Outcome == request.Error || (r.Outcome != request.OK && r.IsAwaited()) {
 		one.Answer = answerOfFailed(r)

@@ -11,14 +11,14 @@ import (
 func TestTape_CountsTheWaitForAConnection(t *testing.T) {
 	var present tape
 	present.begin()
-	for _, connecting := range []time.Duration{2 * time.Second, time.Hour} { // the second began in an earlier try
+	for i, connecting := range []time.Duration{0, 2 * time.Second, time.Hour} { // the last began in an earlier try
 		r := asked("http", "GET /orders", request.OK, "200")
 		r.Connecting = connecting
-		r.Sent = present.began + int64(3*time.Second)
+		r.Sent = present.began + int64(i)*int64(3*time.Second)
 		r.Ended = r.Sent
 		present.add(r)
 	}
-	if try, _ := present.end(); try.Slowest != 2*time.Second || try.Served != 2*time.Second {
+	if try, _ := present.end(); try.Slowest != 2*time.Second || try.Served != 2*time.Second || try.Idle != 3*time.Second {
 		t.Errorf("%+v", try)
 	}
 }

@@ -13,7 +13,7 @@ type direction struct {
 	first       uint32 // the sequence number of the first byte
 	sent, acked int64  // bytes; the end counts as one
 	delivered   int64  // likewise: what the receiver has got without a gap
-	isCut       bool   // the last segment did not get through
+	isCut       bool   // a cut has stopped the last segment
 	ended       bool
 	early       []Segment
 	reader      *reader // nil without a parser

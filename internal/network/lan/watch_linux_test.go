@@ -1,7 +1,6 @@
 package lan
 
 import (
-	"fmt"
 	"io"
 	"net"
 	"runtime"
@@ -34,39 +33,42 @@ func startWatched(t *testing.T) watched {
 	return w
 }
 
-// exchange passes a request, and the head of a reply whose body has a size.
-func (w watched) exchange(t *testing.T, size int) {
-	pass := func(from, to net.Conn, text string) {
-		must(t, from.SetDeadline(time.Now().Add(patience)))
-		_, err := io.WriteString(from, text)
-		must(t, err)
-		must(t, to.SetDeadline(time.Now().Add(patience)))
-		_, err = io.ReadFull(to, make([]byte, len(text)))
-		must(t, err)
-	}
-	pass(w.client, w.server, "GET /orders HTTP/1.1\r\n\r\n")
-	pass(w.server, w.client, fmt.Sprintf("HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n", size))
+const (
+	getOrders  = "GET /orders HTTP/1.1\r\n\r\n"
+	halfReply  = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{"
+	wholeReply = halfReply + "}"
+)
+
+func transfer(t *testing.T, from, to net.Conn, text string) {
+	must(t, from.SetDeadline(time.Now().Add(patience)))
+	_, err := io.WriteString(from, text)
+	must(t, err)
+	must(t, to.SetDeadline(time.Now().Add(patience)))
+	_, err = io.ReadFull(to, make([]byte, len(text)))
+	must(t, err)
 }
 
-func TestWatch_NobodyWaitsForALateAcknowledgement(t *testing.T) {
+func TestWatch_NobodyWaitsForWhatHasArrived(t *testing.T) {
 	w := startWatched(t)
-	for range 30 { // after the first few, the client's kernel delays its acknowledgement
-		w.exchange(t, 0)
+	replies := slices.Repeat([]string{wholeReply}, 30) // after the first few, the client's kernel delays its acknowledgement
+	for _, reply := range append(replies, halfReply) {
+		transfer(t, w.client, w.server, getOrders)
+		transfer(t, w.server, w.client, reply)
 		if got := w.Waiting("n1", 0); len(got) > 0 {
-			t.Fatalf("the client has its reply, but waits for %+v", got)
+			t.Fatalf("the client has %q, but waits for %+v", reply, got)
 		}
 	}
 }
 
 func TestWatch_TheClientWaitsForAReplyThatIsCutOff(t *testing.T) {
-	for name, size := range map[string]int{"its end": 1, "its middle": 2} {
+	for name, reply := range map[string]string{"whole": wholeReply, "half": halfReply} {
 		t.Run(name, func(t *testing.T) {
 			w := startWatched(t)
-			w.exchange(t, size)
+			transfer(t, w.client, w.server, getOrders)
 			must(t, w.lan.SetPower("n2", false))
-			_, err := io.WriteString(w.server, "x")
+			_, err := io.WriteString(w.server, reply)
 			must(t, err)
-			isLost := func(r request.Record) bool { return r.MayBeStream() == (size > 1) }
+			isLost := func(r request.Record) bool { return r.ReplyBegan && r.MayBeStream() == (reply == halfReply) }
 			for began := time.Now(); !slices.ContainsFunc(w.Waiting("n1", 0), isLost); runtime.Gosched() {
 				if time.Since(began) > patience {
 					t.Fatalf("the client waits for %+v", w.Waiting("n1", 0))

@@ -39,11 +39,11 @@ SEQUENTIAL := ^(TestCheck_BruteForce|TestCheck_SimulatedDatabase|TestCrash_AtEve
 
 # These packages start no goroutines. Some start other programs, which the race detector does not see.
 UNRACED := mutants% packaging schemas test/% pkg/raft/protocol internal/command/jepsen% \
-	$(addprefix internal/,launch/labnode hunt/draw report/export report/view plan plan/fault/damage plan/selector system system/compose) \
+	$(addprefix internal/,launch/labnode campaign/draw report/export report/view plan plan/fault/damage plan/selector system system/compose) \
 	$(addprefix internal/check/,anomaly bank counter kept lock logs metric queue raft session txn) \
 	$(addprefix internal/,network/request network/request/statement instrument/symbols base/reference base/secret base/yamlfile)
 # SHORT also leaves out these, whose tests take long and mostly drive other packages, and those that neither start goroutines nor lock.
-SLOW_TO_RACE := cmd/% internal/cluster/host internal/command/% internal/driver/% internal/hunt/% internal/report/% \
+SLOW_TO_RACE := cmd/% internal/cluster/host internal/command/% internal/driver/% internal/hunt/% internal/checklist/% internal/campaign/% internal/report/% \
 	pkg/harness/harnesstest pkg/raft/lab pkg/raft/sim scripts%
 LOCKING = $(addprefix whitewater/,$(patsubst %/,%,$(dir $(shell grep -rlE --include='*.go' '"sync|^\s*go [a-z]|\.Go\W' cmd internal pkg))))
 CONCURRENT = $(filter $(if $(SHORT),$(LOCKING),%),$(filter-out whitewater $(addprefix whitewater/,$(UNRACED) $(if $(SHORT),$(SLOW_TO_RACE))),$(shell $(GO) list ./...)))

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/draw"
 	"whitewater/internal/command/hunt"
-	"whitewater/internal/hunt/draw"
 	"whitewater/internal/launch"
 )
 

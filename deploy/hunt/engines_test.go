@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 var engines = flag.Bool("engines", false, "test the recipes and --on slurm against real servers")

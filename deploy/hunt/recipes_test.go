@@ -15,7 +15,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 // shortHunt lets a few runs begin. They still end by themselves.

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/slurm"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/slurm"
 )
 
 // slurmConf describes one node on which two tasks run at a time.

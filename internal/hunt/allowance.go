@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 // An allowance is the time for all that follows one finding: the wait for the other runs, the search for the fault that is to blame,

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/trialtest"

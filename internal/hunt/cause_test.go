@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 )
 
 func wrong(name, kind string) []check.Finding {

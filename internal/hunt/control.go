@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/control"

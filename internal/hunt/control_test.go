@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/campaign/draw"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/draw"
 	"whitewater/internal/hunt/huntpage"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
 

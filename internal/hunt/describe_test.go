@@ -3,8 +3,8 @@ package hunt
 import (
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"

@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 )
 
 func excused(excuse string) []check.Finding {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
 

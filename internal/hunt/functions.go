@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/system"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/known"
@@ -67,7 +67,7 @@ type Options struct {
 	Listed    func(Listed)
 	Suspected func(faults int, symptom string)
 	// Judged is called with the entries of one place and subject, once each of them has its outcome.
-	Judged func(row []checklist.Entry)
+	Judged func(row []listed.Result)
 }
 
 // MaxCauses is how many failures with different causes a hunt keeps and shrinks. Further ones are only counted.

@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"

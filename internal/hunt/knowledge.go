@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/novelty"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/novelty"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/judge"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -57,9 +57,9 @@ func (h *Hunt) narrowSightings(f *huntfolder.Failure, left []check.Fault) {
 
 // outcomeOfKnown returns the outcome of a fault whose run has only known symptoms. These do not stand in for the other checks: if one
 // has a new doubt, or could not look, the fault is unjudged.
-func (h *Hunt) outcomeOfKnown(ran trial.Case, first trial.Symptom) checklist.Outcome {
+func (h *Hunt) outcomeOfKnown(ran trial.Case, first trial.Symptom) listed.Result {
 	result := ran.Result
-	o := checklist.Outcome{Standing: checklist.Known, Text: first.Summary}
+	o := listed.Result{Standing: listed.Known, Text: first.Summary}
 	o.Sightings = trial.SightingsOf(slices.Concat(h.failuresIn(result), h.doubtsIn(result)))
 	gap := ""
 	commands, _ := (&runfolder.Folder{Dir: ran.Spec.Dir}).Commands() // the judge has read them
@@ -79,7 +79,7 @@ func (h *Hunt) outcomeOfKnown(ran trial.Case, first trial.Symptom) checklist.Out
 		gap = cmp.Or(gap, f.Summary)
 	}
 	if gap != "" {
-		o.Standing = checklist.Unjudged
+		o.Standing = listed.Unjudged
 		o.Text = phrase.Cut("beside a known finding: "+gap, maxSummary)
 	}
 	return o

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial/known"
 )
@@ -48,7 +48,7 @@ func TestKnown_HidesNothingElse(t *testing.T) {
 			w := world{bugs: c.bugs, change: func(o *hunt.Options) {
 				o.Report = func(string, string) (string, error) { return "cart 8 twice", nil }
 			}}
-			h := wantList(t, w.accepting(t, listFolder(t, 1, 1), chargedTwice()), check.Fail, checklist.Failed, c.fault)
+			h := wantList(t, w.accepting(t, listFolder(t, 1, 1), chargedTwice()), check.Fail, listed.Failed, c.fault)
 			if got := strings.TrimPrefix(h.Failures[0].Summary, "books: "); got != c.headline || len(h.Unlisted) != 1 {
 				t.Errorf("the headline is %q, and the proposals are %v", got, h.Unlisted)
 			}
@@ -61,21 +61,21 @@ func TestKnown_TheLifeOfAnEntry(t *testing.T) {
 		w := world{bugs: []bug{b}, faults: []string{"lose-reply", "close-reply"}}
 		folder := w.accepting(t, listFolder(t, 1, 1))
 		var ending strings.Builder
-		err := wantList(t, folder, verdict, checklist.Known).WriteEnding(&ending)
+		err := wantList(t, folder, verdict, listed.Known).WriteEnding(&ending)
 		if err != nil || !strings.Contains(ending.String(), "\n- fault: \""+chargedTwice().Fault+"\"\n  failed: \"books: cart # twice\"\n") {
 			t.Errorf("%v: no entry in %s", err, &ending)
 		}
 
 		w.accepting(t, folder, chargedTwice())
 		for _, f := range []*huntfolder.Folder{folder, merged(t, t.TempDir(), folder)} {
-			h := wantList(t, f, check.Pass, checklist.Known, chargeLost)
-			if h.Checklist.Count(checklist.LeftOut) > 0 || strings.Contains(strings.Join(h.Notes, ""), "did not show") {
+			h := wantList(t, f, check.Pass, listed.Known, chargeLost)
+			if h.Checklist.Count(listed.LeftOut) > 0 || strings.Contains(strings.Join(h.Notes, ""), "did not show") {
 				t.Errorf("the notes are %q, and the list is %+v", h.Notes, h.Checklist)
 			}
 		}
-		wantList(t, w.accepting(t, folder), verdict, checklist.Known)
+		wantList(t, w.accepting(t, folder), verdict, listed.Known)
 	}
-	h := wantList(t, world{}.accepting(t, listFolder(t, 1, 1), chargedTwice()), check.Pass, checklist.Known)
+	h := wantList(t, world{}.accepting(t, listFolder(t, 1, 1), chargedTwice()), check.Pass, listed.Known)
 	if !strings.Contains(strings.Join(h.Notes, ""), chargedTwice().StaleNote()) {
 		t.Errorf("after the fix, the notes are %q", h.Notes)
 	}
@@ -102,17 +102,17 @@ func TestKnown_DoesNotStandInForOtherChecks(t *testing.T) {
 			c.faults = []string{"lose-reply", "close-reply"}
 			folder := c.accepting(t, listFolder(t, 1, 1), chargedTwice())
 			c.hunt(t, folder) // a second call changes nothing
-			h := wantList(t, folder, check.Unknown, checklist.Unjudged, chargeLost)
+			h := wantList(t, folder, check.Unknown, listed.Unjudged, chargeLost)
 			var ending strings.Builder
 			err := h.WriteEnding(&ending)
-			if err != nil || !strings.Contains(ending.String(), c.says) || len(h.Unlisted) != c.proposals || h.Checklist.Count(checklist.LeftOut) > 0 {
+			if err != nil || !strings.Contains(ending.String(), c.says) || len(h.Unlisted) != c.proposals || h.Checklist.Count(listed.LeftOut) > 0 {
 				t.Errorf("%v: %s", err, &ending)
 			}
 		})
 	}
 	slow := known.Entry{Fault: "*", Failed: "books: slow", Reason: "later"}
 	both := world{bugs: []bug{old, doubtAt("slow", charge)}}
-	wantList(t, both.accepting(t, listFolder(t, 1, 1), chargedTwice(), slow), check.Pass, checklist.Known, chargeLost)
+	wantList(t, both.accepting(t, listFolder(t, 1, 1), chargedTwice(), slow), check.Pass, listed.Known, chargeLost)
 }
 
 func TestKnown_AChangedPatternReopensItsFaults(t *testing.T) {
@@ -124,7 +124,7 @@ func TestKnown_AChangedPatternReopensItsFaults(t *testing.T) {
 	}
 	w.change = func(o *hunt.Options) { o.Known = huntfolder.Patterns{regexp.MustCompile("twice")} }
 	w.hunt(t, folder)
-	wantList(t, folder, check.Pass, checklist.Known, chargeLost)
+	wantList(t, folder, check.Pass, listed.Known, chargeLost)
 }
 
 func TestKnown_AcceptingAPartLeavesOneFinding(t *testing.T) {
@@ -133,7 +133,7 @@ func TestKnown_AcceptingAPartLeavesOneFinding(t *testing.T) {
 	w := world{bugs: []bug{bugAt("cart 7 twice", charge), unsent}, faults: []string{"lose-reply"}}
 	folder := listFolder(t, 1, 1)
 	for _, entries := range [][]known.Entry{nil, {chargedTwice()}, nil} {
-		h := wantList(t, w.accepting(t, folder, entries...), check.Fail, checklist.Failed, chargeLost)
+		h := wantList(t, w.accepting(t, folder, entries...), check.Fail, listed.Failed, chargeLost)
 		if len(h.Failures) != 1 || strings.Contains(h.Failures[0].Summary, "unsent") != (len(entries) > 0) {
 			t.Errorf("with %v, the failures are %+v", entries, h.Failures)
 		}

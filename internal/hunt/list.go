@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/campaign/blindspot"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/checklist/listdriver"
 	"whitewater/internal/evidence/steady"
-	"whitewater/internal/hunt/blindspot"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/listdriver"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 	"whitewater/internal/trial"
@@ -51,7 +51,7 @@ func (h *Hunt) openList() error {
 }
 
 // newDriver takes a suite to keep one processor busy, unless the user has chosen the number of runs. Load scripts mostly wait.
-func (h *Hunt) newDriver(earlier []checklist.Entry) *listdriver.Driver {
+func (h *Hunt) newDriver(earlier []listed.Result) *listdriver.Driver {
 	o := listdriver.Options{
 		Drawer: h.o.Drawer, Copies: h.o.Parallel, BusyCopies: h.o.Parallel, First: h.o.First, OnlyList: h.o.OnlyList, HalveFor: h.o.ShrinkFor,
 		IsKnown: h.known, Suspected: h.o.Suspected, Judged: h.o.Judged,
@@ -70,7 +70,7 @@ func (h *Hunt) newDriver(earlier []checklist.Entry) *listdriver.Driver {
 		o.Suspected = func(int, string) {}
 	}
 	if o.Judged == nil {
-		o.Judged = func([]checklist.Entry) {}
+		o.Judged = func([]listed.Result) {}
 	}
 	return listdriver.New(o, earlier)
 }
@@ -91,7 +91,7 @@ func (l *listing) isOver() bool {
 
 // terms returns those of a run that begins now. The caller holds mu.
 func (h *Hunt) terms() listdriver.Terms {
-	timing := checklist.Timing{Suite: h.knowledge.suiteTime, Starts: h.list.stored.Starts, Timeouts: h.knowledge.requests.timeouts}
+	timing := listdriver.Timing{Suite: h.knowledge.suiteTime, Starts: h.list.stored.Starts, Timeouts: h.knowledge.requests.timeouts}
 	timing.OneTest = h.list.stored.OneTest
 	return listdriver.Terms{Timing: timing, Start: h.list.stored.Start, IsLate: !h.hasTimeForRun()}
 }
@@ -124,7 +124,7 @@ func (h *Hunt) makeList(selection runfolder.Selection) error {
 	l := h.list
 	items, rare, unseen := l.draft.items, l.draft.rare, l.draft.unseen
 	l.draft = draft{}
-	var own []checklist.Item
+	var own []listed.Fault
 	for _, i := range items {
 		if h.isOwn(i) {
 			own = append(own, i)
@@ -164,7 +164,7 @@ type Listed struct {
 }
 
 // isOwn reports whether an item belongs to this shard.
-func (h *Hunt) isOwn(i checklist.Item) bool {
+func (h *Hunt) isOwn(i listed.Fault) bool {
 	m := h.o.Folder.Manifest
 	hash := fnv.New32a()
 	hash.Write([]byte(i.Name()))
@@ -202,8 +202,8 @@ func (h *Hunt) needsNoControl(f huntfolder.Failure) bool {
 	}
 	entries := h.list.driver.Entries()
 	isOfAttempt := f.Broad == trial.BroadOfSuite(runfolder.ParallelDriver) // the suite has passed in between
-	hasSurvived := slices.ContainsFunc(entries, func(e checklist.Entry) bool { return e.Standing == checklist.Survived })
-	isInstrumented := slices.ContainsFunc(entries, func(e checklist.Entry) bool { return e.Kind.HasInstrument() && e.Name() == f.Item })
+	hasSurvived := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Standing == listed.Survived })
+	isInstrumented := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Kind.HasInstrument() && e.Name() == f.Item })
 	return isOfAttempt || (hasSurvived && !isInstrumented)
 }
 

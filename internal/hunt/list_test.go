@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
@@ -51,8 +51,8 @@ func merged(t *testing.T, out string, shards ...*huntfolder.Folder) *huntfolder.
 }
 
 func TestList_ASoundSystemSurvivesAll(t *testing.T) {
-	h := wantList(t, world{faults: []string{}}.list(t), check.Pass, checklist.Untried)
-	if size := h.Checklist.Size(); size < 50 || h.Checklist.Count(checklist.Survived) != size || len(h.Results()) != size {
+	h := wantList(t, world{faults: []string{}}.list(t), check.Pass, listed.Untried)
+	if size := h.Checklist.Size(); size < 50 || h.Checklist.Count(listed.Survived) != size || len(h.Results()) != size {
 		t.Errorf("%d results for %+v", len(h.Results()), h.Checklist)
 	}
 }
@@ -72,8 +72,8 @@ func TestList_NamesEachCulprit(t *testing.T) {
 		"in the words of a doubt": {world{bugs: []bug{doubtAt("twice", charge), bugAt("twice", receipt)}}, []string{receiptLost}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := wantList(t, c.list(t), check.Fail, checklist.Failed, c.want...)
-			if len(h.Failures) != len(c.want) || h.Checklist.Count(checklist.Untried) > 0 {
+			h := wantList(t, c.list(t), check.Fail, listed.Failed, c.want...)
+			if len(h.Failures) != len(c.want) || h.Checklist.Count(listed.Untried) > 0 {
 				t.Errorf("the failures are %+v, and the list is %+v", h.Failures, h.Checklist)
 			}
 		})
@@ -81,15 +81,15 @@ func TestList_NamesEachCulprit(t *testing.T) {
 }
 
 func TestList_TwoFaultsTogetherAccuseNeither(t *testing.T) {
-	h := wantList(t, world{bugs: []bug{bugAt("twice", charge, commit)}, change: oneCopy}.list(t), check.Fail, checklist.Failed)
+	h := wantList(t, world{bugs: []bug{bugAt("twice", charge, commit)}, change: oneCopy}.list(t), check.Fail, listed.Failed)
 	if len(h.Failures) != 1 || h.Failures[0].Failure.Smallest == nil {
 		t.Errorf("the failures are %+v", h.Failures)
 	}
 }
 
 func TestList_ADoubtThatRecursIsNoPass(t *testing.T) {
-	wantList(t, world{bugs: []bug{doubtAt("slow", charge)}}.list(t), check.Unknown, checklist.Unjudged, chargeLost)
-	h := wantList(t, world{bugs: []bug{doubtAt("slow", charge, receipt)}, change: oneCopy}.list(t), check.Unknown, checklist.Unjudged)
+	wantList(t, world{bugs: []bug{doubtAt("slow", charge)}}.list(t), check.Unknown, listed.Unjudged, chargeLost)
+	h := wantList(t, world{bugs: []bug{doubtAt("slow", charge, receipt)}, change: oneCopy}.list(t), check.Unknown, listed.Unjudged)
 	if len(h.InDoubt) != 1 {
 		t.Errorf("after two faults together, the doubts are %+v", h.InDoubt)
 	}
@@ -97,7 +97,7 @@ func TestList_ADoubtThatRecursIsNoPass(t *testing.T) {
 
 func TestList_ADoubtThatDoesNotRecurIsAWarning(t *testing.T) {
 	w := world{bugs: []bug{doubtAt("slow", charge)}, shown: new(atomic.Bool), change: oneCopy}
-	h := wantList(t, w.list(t), check.Pass, checklist.Unjudged)
+	h := wantList(t, w.list(t), check.Pass, listed.Unjudged)
 	var ending strings.Builder
 	if err := h.WriteEnding(&ending); err != nil || strings.Count(ending.String(), "slow; no single fault") != 1 {
 		t.Errorf("%v:\n%s", err, &ending)
@@ -107,7 +107,7 @@ func TestList_ADoubtThatDoesNotRecurIsAWarning(t *testing.T) {
 func TestList_AWarningGetsItsFault(t *testing.T) {
 	slow := bugAt("api has stopped polling", charge)
 	slow.Verdict = check.Pass
-	h := wantList(t, world{bugs: []bug{slow}}.list(t), check.Pass, checklist.Warned, chargeLost)
+	h := wantList(t, world{bugs: []bug{slow}}.list(t), check.Pass, listed.Warned, chargeLost)
 	if len(h.Warnings) > 0 {
 		t.Errorf("the warning is shown twice: %+v", h.Warnings)
 	}
@@ -117,19 +117,19 @@ func TestList_AWarningThatShowsLateGetsItsFault(t *testing.T) {
 	for request, item := range map[string]string{charge: chargeLost, commit: commitLost} {
 		lost := bugAt("a write is gone", request)
 		lost.Verdict = check.Pass
-		wantList(t, world{bugs: []bug{lost}, isLate: true, faults: []string{}}.list(t), check.Pass, checklist.Warned, item)
+		wantList(t, world{bugs: []bug{lost}, isLate: true, faults: []string{}}.list(t), check.Pass, listed.Warned, item)
 	}
 }
 
 func TestList_AFaultThatMeetsNothingIsNotSurvived(t *testing.T) {
 	folder := world{faults: []string{"lose-reply"}, misses: charge}.list(t)
-	wantList(t, folder, check.Unknown, checklist.Unjudged, chargeLost)
+	wantList(t, folder, check.Unknown, listed.Unjudged, chargeLost)
 	out := t.TempDir()
-	wantList(t, merged(t, out, folder), check.Unknown, checklist.Unjudged, chargeLost)
+	wantList(t, merged(t, out, folder), check.Unknown, listed.Unjudged, chargeLost)
 
 	world{faults: []string{"lose-reply"}}.hunt(t, folder)
-	wantList(t, folder, check.Pass, checklist.Unjudged)
-	wantList(t, merged(t, out, folder), check.Pass, checklist.Unjudged)
+	wantList(t, folder, check.Pass, listed.Unjudged)
+	wantList(t, merged(t, out, folder), check.Pass, listed.Unjudged)
 }
 
 func TestList_ASystemThatFailsWithoutFaultsAccusesNone(t *testing.T) {
@@ -142,7 +142,7 @@ func TestList_ASystemThatFailsWithoutFaultsAccusesNone(t *testing.T) {
 func TestList_EndsIfAFinalCheckAlsoFailsInTheControl(t *testing.T) {
 	w := world{bugs: []bug{bugAt("always")}, isLate: true, change: func(o *hunt.Options) { o.Control = true }}
 	h, err := huntpage.Read(w.list(t))
-	if err != nil || h.Verdict != check.Fail || h.Checklist.Count(checklist.Untried) == 0 {
+	if err != nil || h.Verdict != check.Fail || h.Checklist.Count(listed.Untried) == 0 {
 		t.Fatalf("%v: %+v", err, h)
 	}
 	for _, f := range h.Failures {
@@ -159,36 +159,36 @@ func TestList_IsContinued(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			folder := world{faults: []string{}, change: cut}.list(t)
-			if h := wantList(t, folder, check.Unknown, checklist.Failed); !strings.Contains(h.Reason, "not yet tried") {
+			if h := wantList(t, folder, check.Unknown, listed.Failed); !strings.Contains(h.Reason, "not yet tried") {
 				t.Errorf("the reason is %q", h.Reason)
 			}
 			world{faults: []string{}}.hunt(t, folder)
-			wantList(t, folder, check.Pass, checklist.Untried)
+			wantList(t, folder, check.Pass, listed.Untried)
 		})
 	}
 }
 
 func TestList_FirstEndsWithOneCulprit(t *testing.T) {
 	w := world{bugs: []bug{bugAt("twice", charge)}, change: func(o *hunt.Options) { o.First = true }}
-	wantList(t, w.list(t), check.Fail, checklist.Failed, chargeLost)
+	wantList(t, w.list(t), check.Fail, listed.Failed, chargeLost)
 }
 
 func TestList_ShardsShareTheFaults(t *testing.T) {
 	one, other := listFolder(t, 1, 2), listFolder(t, 2, 2)
 	world{}.hunt(t, one)
-	wantList(t, merged(t, t.TempDir(), one), check.Unknown, checklist.Untried)
+	wantList(t, merged(t, t.TempDir(), one), check.Unknown, listed.Untried)
 	if err := other.Add(huntfolder.Run{Number: 2, Verdict: check.Unknown}); err != nil { // it has ended before it had a list
 		t.Fatal(err)
 	}
-	wantList(t, merged(t, t.TempDir(), one, other), check.Unknown, checklist.Untried)
+	wantList(t, merged(t, t.TempDir(), one, other), check.Unknown, listed.Untried)
 
 	world{}.hunt(t, other)
 	sizes := 0
 	for _, shard := range []*huntfolder.Folder{one, other} {
-		sizes += wantList(t, shard, check.Pass, checklist.Untried).Checklist.Size()
+		sizes += wantList(t, shard, check.Pass, listed.Untried).Checklist.Size()
 	}
-	whole := wantList(t, world{}.list(t), check.Pass, checklist.Untried).Checklist.Size()
-	h := wantList(t, merged(t, t.TempDir(), one, other), check.Pass, checklist.Untried)
+	whole := wantList(t, world{}.list(t), check.Pass, listed.Untried).Checklist.Size()
+	h := wantList(t, merged(t, t.TempDir(), one, other), check.Pass, listed.Untried)
 	if sizes != whole || h.Checklist.Size() != whole || len(h.Notes) > 0 {
 		t.Errorf("of %d faults, the shards have %d, and their merge has %d: %q", whole, sizes, h.Checklist.Size(), h.Notes)
 	}
@@ -196,7 +196,7 @@ func TestList_ShardsShareTheFaults(t *testing.T) {
 	if err := other.SaveChecklist(huntfolder.Checklist{}); err != nil {
 		t.Fatal(err)
 	}
-	h = wantList(t, merged(t, t.TempDir(), one, other), check.Pass, checklist.Untried)
+	h = wantList(t, merged(t, t.TempDir(), one, other), check.Pass, listed.Untried)
 	if len(h.Notes) != 1 || !strings.Contains(h.Notes[0], "none has tried") {
 		t.Errorf("one shard has seen no request, and the notes are %q", h.Notes)
 	}
@@ -211,8 +211,8 @@ func TestHunt_BeginsWithTheListAndPassesAKnownFault(t *testing.T) {
 	}}
 	w.bugs[0].Check = "mail"
 	w.hunt(t, folder)
-	h := wantList(t, folder, check.Fail, checklist.Failed, commitLost)
-	wantList(t, folder, check.Fail, checklist.Known, chargeLost)
+	h := wantList(t, folder, check.Fail, listed.Failed, commitLost)
+	wantList(t, folder, check.Fail, listed.Known, chargeLost)
 	if !strings.HasSuffix(h.Failures[0].Cause, commitLost) {
 		t.Errorf("the failures are %+v", h.Failures)
 	}
@@ -230,7 +230,7 @@ func TestList_AFailureOfTheInstrumentsIsUnknown(t *testing.T) {
 	if err := errors.Join(err, instrumented.SaveChecklist(*list), instrumented.SaveFailure(failures[0])); err != nil {
 		t.Fatal(err)
 	}
-	wantList(t, instrumented, check.Unknown, checklist.Failed, chargeLost)
+	wantList(t, instrumented, check.Unknown, listed.Failed, chargeLost)
 }
 
 func TestList_AFaultKeepsItsScenarioBesideALikeFailure(t *testing.T) {
@@ -243,14 +243,14 @@ func TestList_AFaultKeepsItsScenarioBesideALikeFailure(t *testing.T) {
 		t.Fatal(err)
 	}
 	var ending strings.Builder
-	err = wantList(t, folder, check.Fail, checklist.Failed, chargeLost).WriteEnding(&ending)
+	err = wantList(t, folder, check.Fail, listed.Failed, chargeLost).WriteEnding(&ending)
 	if err != nil || !strings.Contains(ending.String(), "\n  again:  harness test shop.yaml ") {
 		t.Errorf("%v:\n%s", err, &ending)
 	}
 }
 
 func TestList_IsShownAsText(t *testing.T) {
-	h := wantList(t, world{bugs: []bug{bugAt("<b>cart</b> \x1b[2Jis paid twice", charge)}}.list(t), check.Fail, checklist.Failed, chargeLost)
+	h := wantList(t, world{bugs: []bug{bugAt("<b>cart</b> \x1b[2Jis paid twice", charge)}}.list(t), check.Fail, listed.Failed, chargeLost)
 	var ending, page, junit strings.Builder
 	if err := errors.Join(h.WriteEnding(&ending), h.WritePage(&page), terminal.WriteJUnit(&junit, h.Results())); err != nil {
 		t.Fatal(err)
@@ -271,7 +271,7 @@ func TestList_IsShownAsText(t *testing.T) {
 func TestList_CountsTheTimeAfterItsLastRun(t *testing.T) {
 	folder := listFolder(t, 1, 1)
 	took := world{bugs: []bug{bugAt("twice", charge, commit)}, change: oneCopy}.hunt(t, folder)
-	if h := wantList(t, folder, check.Fail, checklist.Failed); h.Checklist.Seconds != took.Seconds() {
+	if h := wantList(t, folder, check.Fail, listed.Failed); h.Checklist.Seconds != took.Seconds() {
 		t.Errorf("the list took %v, and says %v s", took, h.Checklist.Seconds)
 	}
 }
@@ -287,8 +287,8 @@ func TestList_TracesTheFailureOfATestToItsFault(t *testing.T) {
 		"one bug, two faults": {map[string]string{charge: "total", commit: "total"}, []string{commitLost, chargeLost}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := wantList(t, world{says: c.says}.list(t), check.Fail, checklist.Failed, c.want...)
-			if len(h.Failures) != c.findings || h.Checklist.Count(checklist.Survived) != h.Checklist.Size()-len(c.want) {
+			h := wantList(t, world{says: c.says}.list(t), check.Fail, listed.Failed, c.want...)
+			if len(h.Failures) != c.findings || h.Checklist.Count(listed.Survived) != h.Checklist.Size()-len(c.want) {
 				t.Errorf("the failures are %+v, and the list is %+v", h.Failures, h.Checklist)
 			}
 		})
@@ -297,5 +297,5 @@ func TestList_TracesTheFailureOfATestToItsFault(t *testing.T) {
 
 func TestList_AWrongResultThatNoNewSystemShowsGetsNoTick(t *testing.T) {
 	w := world{says: map[string]string{charge: "total"}, shown: new(atomic.Bool)}
-	wantList(t, w.list(t), check.Pass, checklist.Warned, chargeLost)
+	wantList(t, w.list(t), check.Pass, listed.Warned, chargeLost)
 }

@@ -3,8 +3,9 @@ package hunt
 import (
 	"slices"
 
-	"whitewater/internal/hunt/blindspot"
-	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/campaign/blindspot"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/checklist/survey"
 	"whitewater/internal/runfolder"
 )
 
@@ -14,7 +15,7 @@ type draft struct {
 	templates []string // that still need theirs, without the first
 	traffic   *blindspot.Traffic
 
-	items  []checklist.Item
+	items  []listed.Fault
 	rare   []string
 	unseen blindspot.Set
 }
@@ -29,7 +30,7 @@ func (h *Hunt) newDraft() draft {
 	return d
 }
 
-// template returns that of the next survey: see [checklist.Item].
+// template returns that of the next survey: see [listed.Fault].
 func (d *draft) template() string {
 	if len(d.templates) == 0 {
 		return ""
@@ -38,13 +39,13 @@ func (d *draft) template() string {
 }
 
 // add takes that survey, and reports whether it was the last. A fault of several templates belongs to the first of them.
-func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, source checklist.Source) (isWhole bool, err error) {
-	items, rare := checklist.List(source)
-	isListed := func(later checklist.Item) bool {
-		return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Name() == later.Name() })
+func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, source survey.Source) (isWhole bool, err error) {
+	items, rare := survey.List(source)
+	isListed := func(later listed.Fault) bool {
+		return slices.ContainsFunc(items, func(i listed.Fault) bool { return i.Name() == later.Name() })
 	}
 	rare = append(withoutRowsOf(d.items, rare), withoutRowsOf(items, d.rare)...)
-	d.items = append(checklist.Under(d.template(), items), slices.DeleteFunc(d.items, isListed)...)
+	d.items = append(listed.Under(d.template(), items), slices.DeleteFunc(d.items, isListed)...)
 	d.rare = slices.Compact(slices.Sorted(slices.Values(rare)))
 	d.unseen = blindspot.Union(d.unseen, blindspot.OfTests(commands))
 	d.unseen.Add(blindspot.ChangingCall, source.Survey.ChangingCalls()...)
@@ -58,8 +59,8 @@ func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, sourc
 }
 
 // withoutRowsOf drops the rare effects of one template that another has faults for.
-func withoutRowsOf(items []checklist.Item, rare []string) []string {
+func withoutRowsOf(items []listed.Fault, rare []string) []string {
 	return slices.DeleteFunc(rare, func(name string) bool {
-		return slices.ContainsFunc(items, func(i checklist.Item) bool { return i.Kind == checklist.LostReply && i.Place+": "+i.Subject == name })
+		return slices.ContainsFunc(items, func(i listed.Fault) bool { return i.Kind == listed.LostReply && i.Place+": "+i.Subject == name })
 	})
 }

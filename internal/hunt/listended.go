@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -40,7 +40,7 @@ func (e *endedRun) Named(message string) []check.Fault {
 	return faultsNamedBy(message, e.ran.Spec.Dir, e.ran.Result.Faults)
 }
 
-func (e *endedRun) OutcomeOfKnown(first trial.Symptom) checklist.Outcome {
+func (e *endedRun) OutcomeOfKnown(first trial.Symptom) listed.Result {
 	return e.hunt.outcomeOfKnown(e.ran, first)
 }
 
@@ -53,7 +53,7 @@ func (e *endedRun) BeginSearch(isOnly bool) time.Time {
 	return e.since
 }
 
-func (e *endedRun) KeepFor(i checklist.Item, alone *plan.Plan, o checklist.Outcome) (_ checklist.Outcome, err error) {
+func (e *endedRun) KeepFor(i listed.Fault, alone *plan.Plan, o listed.Result) (_ listed.Result, err error) {
 	h, dir := e.hunt, e.ran.Spec.Dir
 	o.Folder, err = h.o.Folder.KeepFor(i.Name(), dir)
 	if err != nil {
@@ -71,7 +71,7 @@ func (e *endedRun) KeepFor(i checklist.Item, alone *plan.Plan, o checklist.Outco
 	return o, errors.Join(err, os.WriteFile(filepath.Join(kept, aloneFile), text, 0o644))
 }
 
-func describedAs(p *plan.Plan, i checklist.Item) *plan.Plan {
+func describedAs(p *plan.Plan, i listed.Fault) *plan.Plan {
 	described := *p
 	described.Description = "One fault of a checklist: " + i.String() + "."
 	return &described
@@ -93,7 +93,7 @@ func (e *endedRun) Record(result runfolder.Result, doubts []trial.Doubt) (err er
 }
 
 // KeepFinding adds the failure of an item to the hunt. Its scenario has one fault, so it needs no shrinking.
-func (e *endedRun) KeepFinding(i checklist.Item, s trial.Symptom) (cause string, _ error) {
+func (e *endedRun) KeepFinding(i listed.Fault, s trial.Symptom) (cause string, _ error) {
 	h := e.hunt
 	f := huntfolder.Failure{
 		Cause: s.Cause + ", after " + i.Name(), Broad: s.Broad, Former: s.Cause, Key: s.Key, Item: i.Name(), Summary: s.Summary,

@@ -10,10 +10,10 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/listdriver"
+	"whitewater/internal/checklist/listdriver"
+	"whitewater/internal/checklist/survey"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -32,7 +32,7 @@ type listRun struct {
 	end  time.Time        // when it is cancelled; zero: never
 	err  error            // of the hunt's own files, between two steps
 
-	surveyed *checklist.Source // what it had shown before each test ran alone; nil: they have not
+	surveyed *survey.Source // what it had shown before each test ran alone; nil: they have not
 	cancel   func()
 	isSpent  bool // it has made its survey, and cannot go on with faults
 }
@@ -65,9 +65,9 @@ func (h *Hunt) beginListRun(place *turn) (_ *listRun, err error) {
 
 func surveySteps(sys *system.System) []plan.Step {
 	if system.HasSuite(sys) && sys.TestsFolder() == "" {
-		return append(checklist.Calm(surveyTime/4), checklist.Rest())
+		return append(listdriver.Calm(surveyTime/4), listdriver.Rest())
 	}
-	return checklist.Calm(surveyTime)
+	return listdriver.Calm(surveyTime)
 }
 
 // runListed makes one run for the list, if there is still something to do.

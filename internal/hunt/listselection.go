@@ -3,15 +3,16 @@ package hunt
 import (
 	"slices"
 
+	"whitewater/internal/checklist/listdriver"
+	"whitewater/internal/checklist/survey"
 	"whitewater/internal/evidence/suite"
-	"whitewater/internal/hunt/checklist"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
 // withEachTest returns the plan of a survey that goes on to run each test alone; nil if it does not. A hunt has no time for that.
 // The caller holds mu.
-func (r *listRun) withEachTest(source checklist.Source) (*plan.Plan, error) {
+func (r *listRun) withEachTest(source survey.Source) (*plan.Plan, error) {
 	h := r.hunt
 	isWorthIt := h.knowledge.suiteTime >= suite.ShortPass || source.Survey.IsTangled()
 	if r.surveyed != nil || !h.o.OnlyList || h.list.draft.template() != "" || !source.Survey.HasSites() || !isWorthIt {
@@ -20,18 +21,18 @@ func (r *listRun) withEachTest(source checklist.Source) (*plan.Plan, error) {
 	r.surveyed = &source
 	h.progress.RunsEachTest = true
 	grown := *r.plan
-	grown.Timeline = slices.Concat(grown.Timeline, checklist.EachTest())
+	grown.Timeline = slices.Concat(grown.Timeline, listdriver.EachTest())
 	return grown.Checked()
 }
 
 // endSurvey makes the list, unless another template needs its survey. The caller holds mu.
-func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands, source checklist.Source) (err error) {
+func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands, source survey.Source) (err error) {
 	h, selection := r.hunt, commands.Selection
 	if r.surveyed != nil {
 		source = *r.surveyed
 	}
 	if len(selection.Tests) > 0 {
-		source.Reach, err = checklist.NewReach(servicesOf(h.system), selection.Tests, folder.EachRequest)
+		source.Reach, err = survey.NewReach(servicesOf(h.system), selection.Tests, folder.EachRequest)
 		if err != nil {
 			return err
 		}

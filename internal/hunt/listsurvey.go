@@ -6,24 +6,24 @@ import (
 	"math"
 	"slices"
 
-	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/checklist/survey"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 )
 
 // survey reads the requests of a run.
-func (h *Hunt) survey(folder *runfolder.Folder, commands runfolder.Commands) (checklist.Source, error) {
+func (h *Hunt) survey(folder *runfolder.Folder, commands runfolder.Commands) (survey.Source, error) {
 	h.mu.Lock()
 	drawer := h.o.Drawer // another run may take the disk faults out
 	h.mu.Unlock()
 	sys := drawer.System
-	s := checklist.NewSurvey(servicesOf(sys))
+	s := survey.NewSurvey(servicesOf(sys))
 	s.FollowCalls(baselineOf(sys, commands))
 	requestsErr := folder.EachRequest(s.Add)
 	s.End()
 	reached, reachedErr := requestsIn(folder, commands)
-	source := checklist.Source{Drawer: drawer, Survey: s, Totals: reached.requests, WithForgotten: h.o.OnlyList}
+	source := survey.Source{Drawer: drawer, Survey: s, Totals: reached.requests, WithForgotten: h.o.OnlyList}
 	for _, name := range slices.Sorted(maps.Keys(reached.services)) {
 		if reached.services[name].Completed {
 			source.Completed = append(source.Completed, name)
@@ -60,7 +60,7 @@ func ranNoTest(commands runfolder.Commands) bool {
 }
 
 // baselineOf returns the runs of the suite that show the sites; none if other load runs beside it. The first may only fill caches.
-func baselineOf(sys *system.System, commands runfolder.Commands) (runs []checklist.Span) {
+func baselineOf(sys *system.System, commands runfolder.Commands) (runs []survey.Span) {
 	const least, most = 2, 3
 	runsBeside := func(c runfolder.Command) bool { return !c.Suite && c.Kind != runfolder.First && !c.Kind.IsLast() }
 	if sys.Has(system.Clients) || slices.ContainsFunc(commands.Chosen, runsBeside) {
@@ -70,7 +70,7 @@ func baselineOf(sys *system.System, commands runfolder.Commands) (runs []checkli
 		if !x.Suite || x.Test != "" || x.Outcome != runfolder.Succeeded || len(runs) > most {
 			continue
 		}
-		run := checklist.Span{From: x.From, To: math.MaxInt64}
+		run := survey.Span{From: x.From, To: math.MaxInt64}
 		if n+1 < len(commands.Executions) {
 			run.To = commands.Executions[n+1].From
 		}

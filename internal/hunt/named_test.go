@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 func TestList_FirstShrinksARoundOnlyUntilAFaultIsNamed(t *testing.T) {

@@ -3,7 +3,7 @@ package hunt
 import (
 	"errors"
 
-	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/runfolder"
 )
 
@@ -18,7 +18,7 @@ func (h *Hunt) leaveOutDisks(err error) error {
 	defer h.mu.Unlock()
 	h.o.Drawer.NoDisks = need
 	if h.list.isMade() {
-		h.list.driver.GiveUp(checklist.Power, need.Error()+"; --faults=-power leaves it out")
+		h.list.driver.GiveUp(listed.Power, need.Error()+"; --faults=-power leaves it out")
 	}
 	kinds, unavailable := h.o.Drawer.Faults()
 	if len(kinds) == 0 {

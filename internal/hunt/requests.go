@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/fault"
 )

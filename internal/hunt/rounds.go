@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"

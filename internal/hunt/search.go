@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"whitewater/internal/base/sleep"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/plan"
 )
 

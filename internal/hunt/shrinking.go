@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/testcmd"

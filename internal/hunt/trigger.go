@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )

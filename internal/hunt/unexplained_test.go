@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"

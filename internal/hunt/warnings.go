@@ -9,8 +9,8 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"

@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
+	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/checklist/checklisttest"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/judge"
 	"whitewater/internal/launch"
@@ -263,7 +263,7 @@ func (w world) hunt(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 }
 
 // wantList demands a verdict, also as the exit code, and the names of all faults that have a standing.
-func wantList(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, standing checklist.Standing, names ...string) *huntpage.Hunt {
+func wantList(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, standing listed.Standing, names ...string) *huntpage.Hunt {
 	t.Helper()
 	h, err := huntpage.Read(folder)
 	if err != nil || h.Checklist == nil {

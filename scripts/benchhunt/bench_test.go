@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 func failsAt(seconds float64) []huntfolder.Failure {

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 )
 
 // lastVerdictCode is the highest exit code with which the harness gives a verdict.

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 // result is a finished cell.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 )
 
 func measureChecklist(ctx context.Context, c command) ([]figure, error) {
@@ -35,7 +35,7 @@ func figuresOf(list *huntfolder.Checklist, e ended) []figure {
 	if list.Pass > 0 {
 		whole += fmt.Sprintf(", the time of %.0f passes of the suite", e.took.Seconds()/list.Pass)
 	}
-	open := list.Count(checklist.Unjudged, checklist.Untried)
+	open := list.Count(listed.Unjudged, listed.Untried)
 	return []figure{
 		{"the whole checklist", whole},
 		{"its faults without a verdict", fmt.Sprintf("%d of %d, %.0f %%", open, list.Size(), 100*float64(open)/float64(max(1, list.Size())))},

@@ -5,14 +5,14 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 )
 
 func TestFiguresOf_CountPassesAndOpenFaults(t *testing.T) {
 	list := &huntfolder.Checklist{Pass: 10}
-	for _, s := range []checklist.Standing{checklist.Survived, checklist.Failed, checklist.Unjudged, checklist.Untried, checklist.NotApplicable} {
-		list.Entries = append(list.Entries, checklist.Entry{Outcome: checklist.Outcome{Standing: s}})
+	for _, s := range []listed.Standing{listed.Survived, listed.Failed, listed.Unjudged, listed.Untried, listed.NotApplicable} {
+		list.Entries = append(list.Entries, listed.Result{Standing: s})
 	}
 	want := []figure{
 		{"the whole checklist", "fail after 200 s, the time of 20 passes of the suite"},

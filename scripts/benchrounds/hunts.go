@@ -9,9 +9,9 @@ import (
 	"regexp"
 	"time"
 
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )

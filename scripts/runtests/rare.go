@@ -35,11 +35,11 @@ func rareTests() rareList {
 		},
 		{
 			name: "the zoo's hidden writes", pattern: "^TestEffects$",
-			folders: []string{"test/zoo/effects_test.go", "test/zoo/desk", "internal/network/request", "internal/hunt/checklist"},
+			folders: []string{"test/zoo/effects_test.go", "test/zoo/desk", "internal/network/request", "internal/checklist/survey", "internal/campaign/listed"},
 		},
 		{
 			name: "the zoo's single tests", pattern: "^TestSelection$",
-			folders: []string{"test/zoo/selection_test.go", "test/zoo/till", "internal/runner", "internal/hunt"},
+			folders: []string{"test/zoo/selection_test.go", "test/zoo/till", "internal/runner", "internal/checklist", "internal/campaign"},
 		},
 		{name: "the scripts of make check", pkg: "test/scripts", folders: []string{"test/scripts", "scripts", "Makefile", "test/tests.mk", "tools.mod"}},
 		{name: "the probes of Linux", pattern: "^TestProbes$", folders: []string{"test/conformance", "internal/instrument"}},
@@ -75,7 +75,7 @@ func rareCommands() rareList {
 			Compose_SharedVolume Compose_ASharedFileIsNoBypass Compose_APowerLossKeepsTheSetup Images_LeaveOnlyOwnFiles
 			Containers_AWrittenStartWithoutANameFails Containers_CommandsInImagesFindAMovedNode Containers_FaultsThatLand`,
 			"cmd/harness internal/system internal/cluster internal/instrument internal/plan/fault"),
-		group("skipping time", "Skip Skip_AHuntKeepsALatePass Skip_InImages", "cmd/harness internal/hunt internal/instrument internal/judge internal/runner/app"),
+		group("skipping time", "Skip Skip_AHuntKeepsALatePass Skip_InImages", "cmd/harness internal/hunt internal/campaign internal/instrument internal/judge internal/runner/app"),
 		group("Maelstrom's commands", "Maelstrom MaelstromCommand",
 			"cmd/harness examples/maelstrom internal/command/maelstrom internal/driver/maelstrom internal/network/maelstrom"),
 		group("commands inside machines", "Inside", "cmd/harness internal/cluster internal/command/up internal/runner/child"),

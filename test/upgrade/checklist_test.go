@@ -4,9 +4,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/trial/known"
 )
 
@@ -26,8 +26,8 @@ func TestStored_Checklist(t *testing.T) {
 	must(t, err)
 	merged, err := huntfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*huntfolder.Folder{stored}, "")
 	must(t, err)
-	wantChecklist(t, stored, check.Fail, checklist.Failed)
-	wantChecklist(t, merged, check.Fail, checklist.Failed)
+	wantChecklist(t, stored, check.Fail, listed.Failed)
+	wantChecklist(t, merged, check.Fail, listed.Failed)
 }
 
 func TestStored_KnownFindings(t *testing.T) {
@@ -44,10 +44,10 @@ func TestStored_KnownFindings(t *testing.T) {
 	must(t, err)
 	equal(t, "accepted findings", passed.Manifest.Accepted, accepted)
 	must(t, passed.SetAccepted(accepted, true)) // as when the list is continued
-	wantChecklist(t, passed, check.Pass, checklist.Known)
+	wantChecklist(t, passed, check.Pass, listed.Known)
 }
 
-func wantChecklist(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, ofCharge checklist.Standing) {
+func wantChecklist(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, ofCharge listed.Standing) {
 	t.Helper()
 	summary, err := folder.Summary()
 	must(t, err)
@@ -55,9 +55,9 @@ func wantChecklist(t *testing.T, folder *huntfolder.Folder, verdict check.Verdic
 	if summary.Checklist == nil {
 		t.Fatal("the folder has no checklist")
 	}
-	standings := map[string]checklist.Standing{}
+	standings := map[string]listed.Standing{}
 	for _, e := range summary.Checklist.Entries {
 		standings[e.Name()] = e.Standing
 	}
-	equal(t, "standings", standings, map[string]checklist.Standing{lostCharge: ofCharge, lostOrder: checklist.Survived})
+	equal(t, "standings", standings, map[string]listed.Standing{lostCharge: ofCharge, lostOrder: listed.Survived})
 }

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/judge"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/hunt/draw"
+	"whitewater/internal/campaign/draw"
 	"whitewater/internal/system"
 )
 

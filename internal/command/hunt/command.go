@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/draw"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/draw"
 	"whitewater/internal/launch"
 )
 

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/identity"
 	"whitewater/internal/cluster"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/identity"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/capacity"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/capacity"
-	"whitewater/internal/hunt/draw"
-	"whitewater/internal/hunt/huntfolder"
 )
 
 // ThisHost returns the machine whose limits a hunt follows.

@@ -6,8 +6,8 @@ import (
 	"io"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
 )

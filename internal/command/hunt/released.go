@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/launch"
 	"whitewater/internal/system"
 	"whitewater/internal/system/compose"

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"io"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/terminal"

@@ -10,9 +10,9 @@ import (
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
-	"whitewater/internal/hunt/slurm"
 	"whitewater/internal/launch"
 )
 

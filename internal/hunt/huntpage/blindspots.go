@@ -1,7 +1,7 @@
 package huntpage
 
 import (
-	"whitewater/internal/hunt/blindspot"
+	"whitewater/internal/campaign/blindspot"
 	"whitewater/internal/runfolder"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 // The edges of a plot, in the units of the viewBox in page.html.

@@ -10,30 +10,30 @@ import (
 	"strings"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
 
 // look is how a standing is shown.
 type look struct{ Mark, Word, Class string }
 
-func lookOf(s checklist.Standing) look {
+func lookOf(s listed.Standing) look {
 	switch s {
-	case checklist.Survived:
+	case listed.Survived:
 		return look{"✓", "survived", "pass"}
-	case checklist.Warned:
+	case listed.Warned:
 		return look{"!", "with a warning", "unknown"}
-	case checklist.Unjudged:
+	case listed.Unjudged:
 		return look{"?", "unjudged", "unknown"}
-	case checklist.LeftOut:
+	case listed.LeftOut:
 		return look{"↷", "left out", "none"}
-	case checklist.Known:
+	case listed.Known:
 		return look{"✗", "known", "none"}
-	case checklist.Failed:
+	case listed.Failed:
 		return look{"✗", "failed", "fail"}
-	case checklist.NotApplicable:
+	case listed.NotApplicable:
 		return look{"–", "not applicable", "none"}
 	}
 	return look{"○", "not yet tried", "none"}
@@ -47,25 +47,25 @@ type listRow struct {
 
 // listCell is one fault as it is shown.
 type listCell struct {
-	checklist.Entry
+	listed.Result
 	Look         look
 	Report, Link string // the path and the relative URL of its run's report; "": there is none
 	Again        string
 }
 
 // Happened says what the fault is.
-func (c listCell) Happened() string { return c.Item.String() }
+func (c listCell) Happened() string { return c.Fault.String() }
 
 // Remark explains a mark that stands outside the table, if it needs that.
 func (c listCell) Remark() string {
-	if c.Standing == checklist.Known || c.Standing == checklist.LeftOut {
+	if c.Standing == listed.Known || c.Standing == listed.LeftOut {
 		return " (" + c.Look.Word + ")"
 	}
 	return ""
 }
 
-func (h *Hunt) cellOf(e checklist.Entry) listCell {
-	c := listCell{Entry: e, Look: lookOf(e.Standing)}
+func (h *Hunt) cellOf(e listed.Result) listCell {
+	c := listCell{Result: e, Look: lookOf(e.Standing)}
 	if i := slices.IndexFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
 		if example := h.exampleOf(h.Failures[i]); example != nil {
 			c.Report, c.Link, c.Again = example.Report, example.ReportLink, example.Command
@@ -97,7 +97,7 @@ func (h *Hunt) listRows() (rows []*listRow) {
 		byName[name].Cells = append(byName[name].Cells, h.cellOf(e))
 	}
 	section := func(r *listRow) int {
-		return slices.Index([]string{checklist.OfConnections, checklist.OfService, checklist.OfFirstStart}, r.Subject)
+		return slices.Index([]string{listed.OfConnections, listed.OfService, listed.OfFirstStart}, r.Subject)
 	}
 	slices.SortStableFunc(rows, func(a, b *listRow) int {
 		return cmp.Or(cmp.Compare(section(a), section(b)), cmp.Compare(a.Place, b.Place), cmp.Compare(a.Subject, b.Subject))
@@ -105,7 +105,7 @@ func (h *Hunt) listRows() (rows []*listRow) {
 	return rows
 }
 
-func (h *Hunt) cellsWith(standings ...checklist.Standing) (all []listCell) {
+func (h *Hunt) cellsWith(standings ...listed.Standing) (all []listCell) {
 	for _, e := range h.Checklist.Entries {
 		if slices.Contains(standings, e.Standing) {
 			all = append(all, h.cellOf(e))
@@ -117,10 +117,10 @@ func (h *Hunt) cellsWith(standings ...checklist.Standing) (all []listCell) {
 // listCounts says what has become of the faults, as in "69 survived, 1 failed, 1 with a warning".
 func (h *Hunt) listCounts() string {
 	var parts []string
-	for _, s := range []checklist.Standing{
-		checklist.Survived, checklist.Failed, checklist.Known, checklist.Warned, checklist.Unjudged, checklist.LeftOut, checklist.Untried,
+	for _, s := range []listed.Standing{
+		listed.Survived, listed.Failed, listed.Known, listed.Warned, listed.Unjudged, listed.LeftOut, listed.Untried,
 	} {
-		if n := h.Checklist.Count(s); n > 0 || s == checklist.Survived {
+		if n := h.Checklist.Count(s); n > 0 || s == listed.Survived {
 			parts = append(parts, digits(n)+" "+lookOf(s).Word)
 		}
 	}
@@ -130,7 +130,7 @@ func (h *Hunt) listCounts() string {
 // listShare says how much of the list a hunt has tried.
 func (h *Hunt) listShare() string {
 	size := h.Checklist.Size()
-	return fmt.Sprintf("%s of the checklist's %s tried", digits(size-h.Checklist.Count(checklist.Untried)), count(size, "fault"))
+	return fmt.Sprintf("%s of the checklist's %s tried", digits(size-h.Checklist.Count(listed.Untried)), count(size, "fault"))
 }
 
 // notesOfList says which of its faults were not tried in full.
@@ -141,7 +141,7 @@ func (h *Hunt) notesOfList() (notes []string) {
 	notes = h.notesOfLimits()
 	var idle []string
 	for _, e := range h.Checklist.Entries {
-		if e.Standing == checklist.NotApplicable && e.Subject != checklist.OfConnections {
+		if e.Standing == listed.NotApplicable && e.Subject != listed.OfConnections {
 			idle = append(idle, e.Name())
 		}
 	}
@@ -184,7 +184,7 @@ func (h *Hunt) listOnPage() *pageList {
 	rows := h.listRows()
 	slices.SortStableFunc(rows, func(a, b *listRow) int { return cmp.Compare(gravity(b), gravity(a)) })
 	for _, r := range rows {
-		if r.Subject == checklist.OfFirstStart && gravity(r) <= gravityOf(checklist.Survived) {
+		if r.Subject == listed.OfFirstStart && gravity(r) <= gravityOf(listed.Survived) {
 			p.Migrations = append(p.Migrations, r)
 		} else {
 			p.Rows = append(p.Rows, r)
@@ -197,33 +197,33 @@ func (h *Hunt) listOnPage() *pageList {
 func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 	seconds := h.Seconds / float64(h.Checklist.Size())
 	for _, e := range h.Checklist.Entries {
-		if e.Standing == checklist.NotApplicable {
+		if e.Standing == listed.NotApplicable {
 			continue
 		}
 		c, r := h.cellOf(e), whole
 		r.Scenario, r.Seconds = line(e.Name()), seconds
 		r.Summary = line(cmp.Or(e.Text, c.Look.Word))
 		r.Story = line(c.Happened()) + ": " + r.Summary
-		if facts := c.Facts(); facts != "" && e.Standing == checklist.Failed {
+		if facts := c.Facts(); facts != "" && e.Standing == listed.Failed {
 			r.Story += "\n" + facts
 		}
 		r.Report, r.Again = cmp.Or(c.Report, r.Report), cmp.Or(c.Again, r.Again)
 		r.Verdict = check.Pass
 		switch e.Standing {
-		case checklist.Failed:
+		case listed.Failed:
 			r.Verdict = check.Fail
 			if slices.ContainsFunc(h.Instrumented, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) {
 				r.Verdict = check.Unknown
 				r.Findings = inDoubt(runfolder.Instruments, r.Summary)
 			}
-		case checklist.Untried, checklist.Unjudged:
+		case listed.Untried, listed.Unjudged:
 			r.Verdict = check.Unknown
-		case checklist.LeftOut:
+		case listed.LeftOut:
 			r.Verdict = check.Unknown
 			if !slices.ContainsFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) && h.Verdict == check.Pass { // it is known
 				r.Verdict = check.Pass
 			}
-		case checklist.Warned, checklist.Known:
+		case listed.Warned, listed.Known:
 			r.Warnings = []runfolder.Warning{{Check: "checklist", Text: r.Story}}
 		}
 		all = append(all, r)

@@ -7,54 +7,54 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/report/terminal"
 )
 
 // shopEntries returns a row with one bug, a row with hidden faults, and a row with one warning. Texts of the system end with suffix.
-func shopEntries(suffix string) (all []checklist.Entry) {
+func shopEntries(suffix string) (all []listed.Result) {
 	faults := map[request.Action]string{
 		request.Lose: "not done", request.Close: "closed", request.LoseReply: "reply lost", request.LateReply: "late reply", request.CutReply: "reply cut",
 		request.KillCaller: "api killed",
 	}
 	var to, name, call string
-	add := func(then request.Action, done int, s checklist.Standing, cause, text string) *checklist.Entry {
+	add := func(then request.Action, done int, s listed.Standing, cause, text string) *listed.Result {
 		if text != "" {
 			text += suffix
 		}
 		aim := request.Aim{From: "api", To: to, Name: name + suffix, Then: then}
 		evidence := attempt.Evidence{Call: call + suffix, Answer: "200" + suffix, Done: done, Usual: 1, IsWrite: true, IsMasked: true}
-		all = append(all, checklist.Entry{
-			Item:     checklist.Item{Place: "api → " + to, Subject: aim.Name, Fault: faults[then], Aim: aim},
-			Outcome:  checklist.Outcome{Standing: s, Cause: cause, Text: text},
-			Attempts: []checklist.Attempt{{Site: checklist.Site{Request: aim.Name}, Nth: 1, Standing: s, Evidence: evidence, Tests: text}},
+		all = append(all, listed.Result{
+			Fault:    listed.Fault{Place: "api → " + to, Subject: aim.Name, Title: faults[then], Aim: aim},
+			Standing: s, Cause: cause, Text: text,
+			Attempts: []listed.Attempt{{Site: listed.Site{Request: aim.Name}, Nth: 1, Standing: s, Evidence: evidence, Tests: text}},
 		})
 		return &all[len(all)-1]
 	}
 	to, name, call = "pay", "POST /charges", "POST /orders"
-	add(request.LateReply, 2, checklist.Failed, "twice", "test_total: 2400 == 1200")
-	owner := add(request.LoseReply, 2, checklist.Failed, "twice", "test_total: 2400 == 1200")
+	add(request.LateReply, 2, listed.Failed, "twice", "test_total: 2400 == 1200")
+	owner := add(request.LoseReply, 2, listed.Failed, "twice", "test_total: 2400 == 1200")
 	unnoticed := owner.Attempts[0]
-	unnoticed.Standing = checklist.Survived
+	unnoticed.Standing = listed.Survived
 	unnoticed.Tests = ""
 	unnoticed.Evidence.Call = "POST /gifts"
-	owner.Attempts = []checklist.Attempt{unnoticed, owner.Attempts[0]}
-	add(request.KillCaller, 2, checklist.Warned, "twice", "a charge was repeated")
-	add(request.CutReply, 0, checklist.LeftOut, "twice", "it would only repeat the finding").Attempts = nil
+	owner.Attempts = []listed.Attempt{unnoticed, owner.Attempts[0]}
+	add(request.KillCaller, 2, listed.Warned, "twice", "a charge was repeated")
+	add(request.CutReply, 0, listed.LeftOut, "twice", "it would only repeat the finding").Attempts = nil
 
 	to, name, call = "db", "DELETE FROM tokens", "POST /logout"
-	add(request.Lose, 0, checklist.Survived, "", "").Skipped = 39
-	add(request.Close, 0, checklist.Survived, "", "").Sites = []checklist.Site{{IsSample: true}}
+	add(request.Lose, 0, listed.Survived, "", "").Skipped = 39
+	add(request.Close, 0, listed.Survived, "", "").Sites = []listed.Site{{IsSample: true}}
 
 	to, name, call = "queue", "LPUSH mails", "POST /users"
-	add(request.Close, 0, checklist.Warned, "", "job 17 is lost")
-	kept := add(request.Lose, 0, checklist.Warned, "", "job 23 is lost")
+	add(request.Close, 0, listed.Warned, "", "job 17 is lost")
+	kept := add(request.Lose, 0, listed.Warned, "", "job 23 is lost")
 	kept.Folder = "warnings/job"
 	kept.Scenario = "alone.yaml"
 	kept.Command = "harness test shop.yaml"
@@ -102,7 +102,7 @@ func TestList_OneBugIsOneFinding(t *testing.T) {
 	wantCounts(t, page, map[string]int{"<article>": 2, "`": 0})
 	results := h.Results()
 	for i, e := range h.Checklist.Entries {
-		if r := results[i]; r.Scenario != e.Name() || (r.Verdict == check.Fail) != (e.Standing == checklist.Failed) {
+		if r := results[i]; r.Scenario != e.Name() || (r.Verdict == check.Fail) != (e.Standing == listed.Failed) {
 			t.Errorf("%s has the result %+v", e.Name(), r)
 		}
 	}
@@ -110,19 +110,19 @@ func TestList_OneBugIsOneFinding(t *testing.T) {
 
 func TestList_OtherEndings(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(*Hunt, *checklist.Entry)
+		change func(*Hunt, *listed.Result)
 		want   map[string]int
 	}{
 		"in a hunt": {
-			func(h *Hunt, _ *checklist.Entry) { h.Manifest.OnlyList = false },
+			func(h *Hunt, _ *listed.Result) { h.Manifest.OnlyList = false },
 			map[string]int{"\nfail ": 1, "\n✗ ": 0, "came late": 1, "done: twice": 1, "; 2 warnings": 1},
 		},
 		"without attempts": {
-			func(_ *Hunt, e *checklist.Entry) { e.Attempts, e.Sites = nil, nil },
+			func(_ *Hunt, e *listed.Result) { e.Attempts, e.Sites = nil, nil },
 			map[string]int{"\n✗ ": 1, "call:": 0, "hidden faults": 0, "samples": 0},
 		},
 		"with a cause for each fault": {
-			func(_ *Hunt, e *checklist.Entry) { e.Cause = e.Name() },
+			func(_ *Hunt, e *listed.Result) { e.Cause = e.Name() },
 			map[string]int{"\n✗ ": 2, "\n! ": 2},
 		},
 	} {
@@ -156,11 +156,11 @@ func TestWithCode(t *testing.T) {
 }
 
 func TestCallOf(t *testing.T) {
-	for want, a := range map[string]checklist.Attempt{
+	for want, a := range map[string]listed.Attempt{
 		"":                              {},
-		"background work":               {Site: checklist.Site{Request: "SET"}},
-		"one of several parallel calls": {Site: checklist.Site{Request: "SET", IsSample: true}},
-		"`GET /missed`":                 {Site: checklist.Site{Request: "SET", Call: "GET /missed"}, Standing: checklist.NotApplicable},
+		"background work":               {Site: listed.Site{Request: "SET"}},
+		"one of several parallel calls": {Site: listed.Site{Request: "SET", IsSample: true}},
+		"`GET /missed`":                 {Site: listed.Site{Request: "SET", Call: "GET /missed"}, Standing: listed.NotApplicable},
 	} {
 		if got := callOf(a); got != want {
 			t.Errorf("got %q, want %q", got, want)
@@ -186,7 +186,7 @@ func TestLine_PrintsARowAgainOnlyIfItChanges(t *testing.T) {
 
 func TestLine_AChecklistHasOneLineWithoutSteps(t *testing.T) {
 	for want, c := range map[string]struct {
-		listed int
+		faults int
 		run    stage.Progress
 	}{
 		"learning what the system does; waiting for db\n": {0, stage.Progress{Waiting: "db"}},
@@ -195,7 +195,7 @@ func TestLine_AChecklistHasOneLineWithoutSteps(t *testing.T) {
 		"5 of 9 faults tried; calibration\n":              {9, stage.Progress{Phase: "await-27", Purpose: "calibration"}},
 	} {
 		var out strings.Builder
-		p := hunt.Progress{OnlyList: true, Left: 1, Listed: c.listed, ListedLeft: 4, Doing: []hunt.Activity{{Progress: c.run}}}
+		p := hunt.Progress{OnlyList: true, Left: 1, Listed: c.faults, ListedLeft: 4, Doing: []hunt.Activity{{Progress: c.run}}}
 		NewLine(&out, terminal.Style{}).showProgress(p)
 		if out.String() != want {
 			t.Errorf("got %q, want %q", &out, want)

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/runfolder"
 )
 
@@ -129,7 +129,7 @@ func (h *Hunt) listEnding(w io.Writer) []string {
 	if len(rows) > 0 {
 		rows = slices.Insert(rows, 0, "")
 	}
-	return slices.Concat(rows, paragraphs(h.findings(checklist.Known)), paragraphs(h.listUnjudged()), paragraphs(h.findings(checklist.Failed)))
+	return slices.Concat(rows, paragraphs(h.findings(listed.Known)), paragraphs(h.listUnjudged()), paragraphs(h.findings(listed.Failed)))
 }
 
 // tallies returns a line each about the properties and the requests, if there are any.
@@ -241,8 +241,8 @@ func (h *Hunt) verdicts() []runfolder.Result {
 }
 
 // resultsOf returns one result for each of some groups, or else that of the whole hunt.
-func (h *Hunt) resultsOf(whole runfolder.Result, listed []huntfolder.Group) []runfolder.Result {
-	if len(listed) == 0 {
+func (h *Hunt) resultsOf(whole runfolder.Result, groups []huntfolder.Group) []runfolder.Result {
+	if len(groups) == 0 {
 		if len(h.Instrumented) > 0 {
 			whole.Findings = inDoubt(runfolder.Instruments, whole.Summary)
 		}
@@ -256,10 +256,10 @@ func (h *Hunt) resultsOf(whole runfolder.Result, listed []huntfolder.Group) []ru
 		return []runfolder.Result{whole}
 	}
 	var results []runfolder.Result
-	for _, g := range listed {
+	for _, g := range groups {
 		r := whole
 		r.Scenario += ": " + line(g.Cause)
-		r.Summary, r.Seconds = line(g.Text()), h.Seconds/float64(len(listed)) // build servers add the times up
+		r.Summary, r.Seconds = line(g.Text()), h.Seconds/float64(len(groups)) // build servers add the times up
 		r.Story = fmt.Sprintf("%s (%s)", r.Summary, frequency(g))
 		r.Control = g.Control
 		if g.Excuse != "" {

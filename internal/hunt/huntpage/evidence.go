@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/evidence/attempt"
-	"whitewater/internal/hunt/checklist"
 )
 
 // maxAttempts limits the table behind one mark.
@@ -20,9 +20,9 @@ type evidenceRow struct {
 	Nth                                int
 }
 
-func evidenceOf(a checklist.Attempt) evidenceRow {
+func evidenceOf(a listed.Attempt) evidenceRow {
 	row := evidenceRow{Look: lookOf(a.Standing), Request: a.Site.Request, Call: callOf(a), Nth: a.Nth, Tests: a.Tests}
-	if a.Standing == checklist.NotApplicable {
+	if a.Standing == listed.NotApplicable {
 		row.Tests = "the fault missed"
 		return row
 	}
@@ -32,15 +32,15 @@ func evidenceOf(a checklist.Attempt) evidenceRow {
 	if a.Test != "" {
 		unnoticed = a.Test + " did not notice"
 	}
-	if a.Standing != checklist.Unjudged {
+	if a.Standing != listed.Unjudged {
 		row.Tests = cmp.Or(a.Tests, unnoticed)
 	}
 	return row
 }
 
 // callOf names the work that an attempt has hit, or has missed. It returns "" for a fault at no request.
-func callOf(a checklist.Attempt) string {
-	hasMissed := a.Standing == checklist.NotApplicable
+func callOf(a listed.Attempt) string {
+	hasMissed := a.Standing == listed.NotApplicable
 	switch {
 	case a.Evidence.Call != "":
 		return "`" + a.Evidence.Call + "`"
@@ -72,7 +72,7 @@ func times(n int) string {
 // Evidence returns the attempts of a fault, the gravest first.
 func (c listCell) Evidence() list[evidenceRow] {
 	attempts := slices.Clone(c.Attempts)
-	slices.SortStableFunc(attempts, func(a, b checklist.Attempt) int { return cmp.Compare(gravityOf(b.Standing), gravityOf(a.Standing)) })
+	slices.SortStableFunc(attempts, func(a, b listed.Attempt) int { return cmp.Compare(gravityOf(b.Standing), gravityOf(a.Standing)) })
 	var rows []evidenceRow
 	for _, a := range attempts {
 		rows = append(rows, evidenceOf(a))
@@ -80,11 +80,11 @@ func (c listCell) Evidence() list[evidenceRow] {
 	return cut(rows, maxAttempts)
 }
 
-func gravityOf(s checklist.Standing) int { return slices.Index(checklist.Standings(), s) }
+func gravityOf(s listed.Standing) int { return slices.Index(listed.Standings(), s) }
 
 // Facts returns the evidence of the attempt that has decided the fault's mark, in one line. It returns "" if there is none.
 func (c listCell) Facts() string {
-	at := slices.IndexFunc(c.Attempts, func(a checklist.Attempt) bool { return a.Standing == c.Standing })
+	at := slices.IndexFunc(c.Attempts, func(a listed.Attempt) bool { return a.Standing == c.Standing })
 	if at < 0 {
 		return ""
 	}
@@ -101,15 +101,15 @@ func (c listCell) Facts() string {
 // Label is the fault's name in its row. If a limit has cut the attempts short, it counts them, as in "reply lost (8 of 40)".
 func (c listCell) Label() string {
 	if c.Skipped == 0 {
-		return line(c.Fault)
+		return line(c.Title)
 	}
-	return fmt.Sprintf("%s (%d of %d)", line(c.Fault), len(c.Attempts), len(c.Attempts)+c.Skipped)
+	return fmt.Sprintf("%s (%d of %d)", line(c.Title), len(c.Attempts), len(c.Attempts)+c.Skipped)
 }
 
 // notesOfLimits explains such a label, if there is one.
 func (h *Hunt) notesOfLimits() (notes []string) {
-	if at := slices.IndexFunc(h.Checklist.Entries, func(e checklist.Entry) bool { return e.Skipped > 0 }); at >= 0 {
-		label := listCell{Entry: h.Checklist.Entries[at]}.Label()
+	if at := slices.IndexFunc(h.Checklist.Entries, func(e listed.Result) bool { return e.Skipped > 0 }); at >= 0 {
+		label := listCell{Result: h.Checklist.Entries[at]}.Label()
 		notes = append(notes, fmt.Sprintf("%q means that the fault was tried at only so many of the request's occurrences", label))
 	}
 	return notes

@@ -3,8 +3,8 @@ package huntpage
 import (
 	"slices"
 
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 )
 
 // finding is one bug or one warning of a checklist: the fault that stands for it, and the other faults that show the same.
@@ -25,7 +25,7 @@ func (h *Hunt) findingOf(g huntfolder.Group) *finding {
 		return nil
 	}
 	e, found := h.ownerOf(g.Cause)
-	if !found || e.Standing != checklist.Failed {
+	if !found || e.Standing != listed.Failed {
 		return nil
 	}
 	return new(h.withOthers(e))
@@ -33,7 +33,7 @@ func (h *Hunt) findingOf(g huntfolder.Group) *finding {
 
 // ownerOf returns the entry that stands for all with a cause. That is the one which was confirmed on a new system, or else the first that
 // has failed, or else the first known one.
-func (h *Hunt) ownerOf(cause string) (owner checklist.Entry, found bool) {
+func (h *Hunt) ownerOf(cause string) (owner listed.Result, found bool) {
 	if cause == "" {
 		return owner, false
 	}
@@ -46,25 +46,25 @@ func (h *Hunt) ownerOf(cause string) (owner checklist.Entry, found bool) {
 	for _, e := range h.Checklist.Entries {
 		switch {
 		case e.Cause != cause:
-		case e.Standing == checklist.Failed && e.Name() == confirmed:
+		case e.Standing == listed.Failed && e.Name() == confirmed:
 			return e, true
 		case gravityOf(e.Standing) > gravityOf(owner.Standing):
 			owner = e
 		}
 	}
-	return owner, owner.Standing == checklist.Failed || owner.Standing == checklist.Known
+	return owner, owner.Standing == listed.Failed || owner.Standing == listed.Known
 }
 
 // withOthers returns the finding of an entry that owns its cause.
-func (h *Hunt) withOthers(owner checklist.Entry) finding {
+func (h *Hunt) withOthers(owner listed.Result) finding {
 	f := finding{listCell: h.cellOf(owner)}
-	for _, s := range []checklist.Standing{checklist.Failed, checklist.Known, checklist.Warned, checklist.LeftOut} {
+	for _, s := range []listed.Standing{listed.Failed, listed.Known, listed.Warned, listed.LeftOut} {
 		for _, e := range h.Checklist.Entries {
 			if e.Standing != s || e.Cause != owner.Cause || e.Name() == owner.Name() {
 				continue
 			}
 			other := otherFault{listCell: h.cellOf(e)}
-			if s != checklist.LeftOut && e.Text != owner.Text {
+			if s != listed.LeftOut && e.Text != owner.Text {
 				other.Message = e.Text
 			}
 			f.Others = append(f.Others, other)
@@ -74,7 +74,7 @@ func (h *Hunt) withOthers(owner checklist.Entry) finding {
 }
 
 // findings returns one finding for each cause of the failed faults, or of the known ones.
-func (h *Hunt) findings(s checklist.Standing) (all []finding) {
+func (h *Hunt) findings(s listed.Standing) (all []finding) {
 	for _, c := range h.cellsWith(s) {
 		owner, found := h.ownerOf(c.Cause)
 		switch {
@@ -92,7 +92,7 @@ func (h *Hunt) listWarnings() (all []finding) {
 	if h.Checklist == nil {
 		return nil
 	}
-	for _, c := range h.cellsWith(checklist.Warned) {
+	for _, c := range h.cellsWith(listed.Warned) {
 		if _, found := h.ownerOf(c.Cause); found {
 			continue
 		}
@@ -112,7 +112,7 @@ func (h *Hunt) listWarnings() (all []finding) {
 
 // listUnjudged returns each fault that has no verdict, on its own.
 func (h *Hunt) listUnjudged() (all []finding) {
-	for _, c := range h.cellsWith(checklist.Unjudged) {
+	for _, c := range h.cellsWith(listed.Unjudged) {
 		all = append(all, finding{listCell: c})
 	}
 	return all

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 )
 
 func TestPage_FunctionsOfAllShards(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/campaign/listed"
 )
 
 // maxHidden limits the rows of hidden faults in a terminal.
@@ -15,7 +15,7 @@ const maxHidden = 10
 // hiddenSite is a request within one call of the suite.
 type hiddenSite struct{ Place, Request, Call string }
 
-// hiddenRow is the hidden faults at one site: see [checklist.Attempt.IsHidden].
+// hiddenRow is the hidden faults at one site: see [listed.Attempt.IsHidden].
 type hiddenRow struct {
 	hiddenSite
 	answers []string
@@ -44,7 +44,7 @@ func (r *hiddenRow) Done() string {
 // hiddenRows leaves out the faults that have failed, because a test has noticed those elsewhere.
 func (h *Hunt) hiddenRows() (rows []*hiddenRow) {
 	for _, e := range h.Checklist.Entries {
-		if e.Standing == checklist.Failed || e.Standing == checklist.Known {
+		if e.Standing == listed.Failed || e.Standing == listed.Known {
 			continue
 		}
 		for _, a := range e.Attempts {
@@ -57,7 +57,7 @@ func (h *Hunt) hiddenRows() (rows []*hiddenRow) {
 				at = len(rows)
 				rows = append(rows, &hiddenRow{hiddenSite: site, faults: map[string][]string{}})
 			}
-			rows[at].add(e.Fault, evidenceOf(a))
+			rows[at].add(e.Title, evidenceOf(a))
 		}
 	}
 	return rows

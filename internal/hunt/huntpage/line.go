@@ -10,9 +10,9 @@ import (
 	"unicode"
 
 	"whitewater/internal/base/plural"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/checklist"
-	"whitewater/internal/hunt/huntfolder"
 	"whitewater/internal/report/terminal"
 )
 
@@ -166,13 +166,13 @@ func (l *Line) Suspected(faults int, symptom string) {
 }
 
 // Judged prints a row of the checklist. The entries must have the same place and subject.
-func (l *Line) Judged(entries []checklist.Entry) {
+func (l *Line) Judged(entries []listed.Result) {
 	if len(entries) == 0 {
 		return
 	}
 	row := &listRow{Place: line(entries[0].Place), Subject: line(entries[0].Subject)}
 	for _, e := range entries {
-		row.Cells = append(row.Cells, listCell{Entry: e, Look: lookOf(e.Standing)})
+		row.Cells = append(row.Cells, listCell{Result: e, Look: lookOf(e.Standing)})
 	}
 	for _, text := range l.addRows(row) {
 		l.replace(text, true)
@@ -180,8 +180,8 @@ func (l *Line) Judged(entries []checklist.Entry) {
 }
 
 // JudgedInHunt is like [Line.Judged], but omits a row that has only ticks.
-func (l *Line) JudgedInHunt(entries []checklist.Entry) {
-	if slices.ContainsFunc(entries, func(e checklist.Entry) bool { return gravityOf(e.Standing) > gravityOf(checklist.Survived) }) {
+func (l *Line) JudgedInHunt(entries []listed.Result) {
+	if slices.ContainsFunc(entries, func(e listed.Result) bool { return gravityOf(e.Standing) > gravityOf(listed.Survived) }) {
 		l.Judged(entries)
 	}
 }

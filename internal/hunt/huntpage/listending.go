@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/campaign/listed"
 )
 
 const (
@@ -50,13 +50,13 @@ func (t *table) add(rows ...*listRow) (lines []string) {
 // marks returns the faults of a row with their marks. Of the many faults of a link, it only counts the plain ones.
 func (r *listRow) marks() string {
 	const mostNamed = 5
-	plain := []checklist.Standing{checklist.Survived, checklist.LeftOut, checklist.Untried}
-	isLong := r.Subject == checklist.OfConnections && len(r.Cells) > mostNamed
+	plain := []listed.Standing{listed.Survived, listed.LeftOut, listed.Untried}
+	isLong := r.Subject == listed.OfConnections && len(r.Cells) > mostNamed
 	var counts, named []string
-	counted := map[checklist.Standing]int{}
+	counted := map[listed.Standing]int{}
 	for _, c := range r.Cells {
 		switch {
-		case c.Standing == checklist.NotApplicable:
+		case c.Standing == listed.NotApplicable:
 		case isLong && slices.Contains(plain, c.Standing) && c.Skipped == 0:
 			counted[c.Standing]++
 		default:

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/network/request"
 	"whitewater/internal/report/page"
 	"whitewater/internal/runfolder"

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntfolder"
 )
 
 func must[T any](value T, err error) T {

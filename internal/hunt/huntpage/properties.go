@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 )
 
 // property is a row in the table of properties.

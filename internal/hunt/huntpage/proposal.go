@@ -3,7 +3,7 @@ package huntpage
 import (
 	"strings"
 
-	"whitewater/internal/hunt/checklist"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/trial/known"
 )
 
@@ -13,7 +13,7 @@ func (h *Hunt) proposal() []string {
 	if text == "" || (!h.Manifest.Proposes && !h.Manifest.OnlyList) {
 		return nil
 	}
-	if h.Checklist != nil && h.Checklist.Count(checklist.LeftOut) > 0 {
+	if h.Checklist != nil && h.Checklist.Count(listed.LeftOut) > 0 {
 		text += "# The faults that were left out are tried then, and may need entries too. In a fault's name, * stands for any text."
 	}
 	return strings.Split("\n"+strings.TrimSpace(text), "\n")

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/network/request"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/network/request"
 )
 

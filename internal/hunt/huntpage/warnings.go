@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"whitewater/internal/hunt/huntfolder"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/runfolder"
 )
 

@@ -1,0 +1,180 @@
+package huntfolder
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"time"
+
+	"whitewater/internal/base/plural"
+	"whitewater/internal/campaign/blindspot"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/check"
+)
+
+const checklistFile = "checklist.json"
+
+// Checklist is the distinct faults of a system, and what has become of them.
+type Checklist struct {
+	Entries []listed.Result `json:"entries"`        // of this shard
+	Rare    []string        `json:"rare,omitempty"` // the effects that the load caused too seldom to aim at them
+	// Unseen has the blind spots that follow from no other field.
+	Unseen blindspot.Set `json:"unseen,omitempty"`
+	// Pass is the seconds of one pass of the suite without faults; 0: there is no suite.
+	Pass float64 `json:"pass,omitempty"`
+	// OneTest is how long a test takes alone; 0: each attempt runs the whole suite.
+	OneTest time.Duration `json:"one_test,omitempty"`
+	// Tests has all of the suite, if single ones can be chosen.
+	Tests []string `json:"tests,omitempty"`
+	// Start is how long the system needs until the first fault, and Starts how long each service needs.
+	Start  time.Duration            `json:"start,omitempty"`
+	Starts map[string]time.Duration `json:"starts,omitempty"`
+	// OfOthers has the names of the faults that a shard has left to the others.
+	OfOthers []string `json:"of_others,omitempty"`
+	// Seconds is how long all calls have taken, with their control runs and repeats.
+	Seconds float64 `json:"seconds,omitempty"`
+}
+
+// SaveChecklist writes or replaces the list, atomically.
+func (f *Folder) SaveChecklist(c Checklist) error { return writeJSON(f.path(checklistFile), c) }
+
+// Checklist returns nil if the folder has none, because no run has shown the requests yet, or the system has no services.
+func (f *Folder) Checklist() (*Checklist, error) {
+	var c Checklist
+	err := readJSON(f.path(checklistFile), &c)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return &c, err
+}
+
+// Count returns how many entries have one of some standings.
+func (c *Checklist) Count(standings ...listed.Standing) (n int) {
+	for _, e := range c.Entries {
+		if slices.Contains(standings, e.Standing) {
+			n++
+		}
+	}
+	return n
+}
+
+// Size returns the number of faults, without those that are not applicable.
+func (c *Checklist) Size() int { return len(c.Entries) - c.Count(listed.NotApplicable) }
+
+// NotCovered returns all blind spots.
+func (c *Checklist) NotCovered(m Manifest) []blindspot.Spot {
+	all := blindspot.Union(c.Unseen, blindspot.OfSamples(c.Entries))
+	all.Add(blindspot.Rare, c.Rare...)
+	if why := m.Unavailable[check.FaultPower]; why != "" && m.OnlyList && !slices.Contains(m.Without, check.FaultPower) {
+		all.Add(blindspot.NoPower, why)
+	}
+	return all.Spots()
+}
+
+// with returns the union of two lists, each of which may be nil. Of two outcomes of an item, the graver counts.
+func (c *Checklist) with(other *Checklist) *Checklist {
+	if c == nil || other == nil {
+		return cmp.Or(c, other)
+	}
+	union := &Checklist{Entries: slices.Clone(c.Entries), Rare: seen{}.add(slices.Concat(c.Rare, other.Rare))}
+	union.OfOthers = seen{}.add(slices.Concat(c.OfOthers, other.OfOthers))
+	union.Unseen = blindspot.Union(c.Unseen, other.Unseen)
+	places := c.places()
+	for _, e := range other.Entries {
+		if i, found := places[e.Name()]; !found {
+			union.Entries = append(union.Entries, e)
+		} else if gravity(e) > gravity(union.Entries[i]) {
+			union.Entries[i] = e
+		}
+	}
+	return union
+}
+
+// places returns the index of each entry by its name.
+func (c *Checklist) places() map[string]int {
+	places := map[string]int{}
+	for i, e := range c.Entries {
+		places[e.Name()] = i
+	}
+	return places
+}
+
+// gravity puts an unjudged fault below all verdicts, because a list that is continued tries it again.
+func gravity(e listed.Result) int {
+	if e.Standing == listed.Unjudged && !e.InDoubt {
+		return 1
+	}
+	return 2 * slices.Index(listed.Standings(), e.Standing)
+}
+
+// notesOfList names the faults that only other shards than their own have listed. Each shard learns the requests from its own run.
+func (s *Summary) notesOfList(m Manifest) []string {
+	if s.Checklist == nil || m.Shard != 0 || len(s.Missing) > 0 {
+		return nil
+	}
+	places := s.Checklist.places()
+	lost := slices.DeleteFunc(slices.Clone(s.Checklist.OfOthers), func(name string) bool {
+		_, found := places[name]
+		return found
+	})
+	if len(lost) == 0 {
+		return nil
+	}
+	return []string{"the shards have seen different requests, so none has tried " + some(lost)}
+}
+
+// doubtsOfList returns why a list keeps its hunt from passing. If there is nothing but the list, all of it must have been survived.
+func (s *Summary) doubtsOfList(m Manifest) (all []string) {
+	c := s.Checklist
+	if c == nil {
+		c = &Checklist{}
+	}
+	for _, e := range c.Entries {
+		if e.InDoubt && !m.OnlyList {
+			all = append(all, fmt.Sprintf("an unconfirmed failure recurs after %s: %s", e.Fault, e.Text))
+		}
+	}
+	untried, unjudged := c.Count(listed.Untried), c.Count(listed.Unjudged)
+	switch {
+	case !m.OnlyList:
+	case s.Checklist == nil && len(s.Unknowns) > 0:
+		all = append(all, "no run has shown what the system does: "+s.Unknowns[0].Text())
+	case s.Checklist == nil:
+		all = append(all, "no run has shown what the system does")
+	case c.Size() == 0 && (m.Shards == 1 || m.Shard == 0):
+		all = append(all, "there is no fault to try: "+c.whyEmpty(m))
+	case untried > 0:
+		all = append(all, fmt.Sprintf("%d of %s %s not yet tried", untried, plural.Count(c.Size(), "fault"), plural.Agree(untried, "is", "are")))
+	}
+	if m.OnlyList && unjudged > 0 {
+		all = append(all, fmt.Sprintf("%d of %s could not be made or judged", unjudged, plural.Count(c.Size(), "fault")))
+	}
+	return all
+}
+
+// whyEmpty says why a list has no fault that counts.
+func (c *Checklist) whyEmpty(m Manifest) string {
+	switch {
+	case len(c.Entries) > 0:
+		return "none of the listed faults found anything to act on"
+	case len(m.Without) > 0:
+		return "none of the kinds that --faults allows fits what the system was seen to do; allow more kinds"
+	}
+	return "none fits the requests that were seen, if any, and the system file spares the services"
+}
+
+// withoutAttributed removes the warnings that an item of the list has.
+func (c *Checklist) withoutAttributed(all []WarningGroup) []WarningGroup {
+	return slices.DeleteFunc(all, func(g WarningGroup) bool {
+		return c != nil && slices.ContainsFunc(c.Entries, func(e listed.Result) bool {
+			return e.Standing == listed.Warned && SameWords(e.Text, g.Check+": "+g.Text)
+		})
+	})
+}
+
+// SameWords reports whether two texts differ only in numbers and identifiers.
+func SameWords(a, b string) bool {
+	return value.ReplaceAllString(a, "0") == value.ReplaceAllString(b, "0")
+}

@@ -1,0 +1,102 @@
+package slurm
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"unicode"
+
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/check"
+)
+
+// Progress counts the runs in the shards' folders while they grow.
+type Progress struct {
+	job     *Job
+	offsets map[int]int64 // by task
+	runs    int
+	causes  map[string]bool
+}
+
+// NewProgress returns a Progress that has counted nothing yet.
+func NewProgress(j *Job) *Progress {
+	return &Progress{job: j, offsets: map[int]int64{}, causes: map[string]bool{}}
+}
+
+// Look reads the new runs. It returns a text about the tasks and the failures, and the number of runs, which changes more often.
+func (p *Progress) Look(tasks []Task) (text string, runs int) {
+	var waiting, active, ended int
+	var reason string
+	for _, t := range tasks {
+		switch {
+		case t.Waits():
+			waiting++
+			if t.Reason != "" && t.Reason != "None" {
+				reason = " (" + t.Reason + ")"
+			}
+		case t.Ended():
+			ended++
+		default:
+			active++
+		}
+		p.read(t.Number)
+	}
+	return fmt.Sprintf("distinct failures: %d; tasks: %d running, %d ended, %d waiting%s", len(p.causes), active, ended, waiting, reason), p.runs
+}
+
+// read ignores a folder that cannot be read. The merge reports it.
+func (p *Progress) read(task int) {
+	runs, next, _ := (&huntfolder.Folder{Dir: p.job.ShardDir(task)}).RunsFrom(p.offsets[task])
+	p.offsets[task] = next
+	p.runs += len(runs)
+	for _, r := range runs {
+		if r.Verdict == check.Fail && !r.Known {
+			p.causes[r.Cause] = true
+		}
+	}
+}
+
+// Troubles returns a line for each way in which tasks ended without a verdict, with the end of one of their logs.
+func (j *Job) Troubles(tasks []Task) []string {
+	var order []string
+	numbers := map[string][]int{}
+	for _, t := range tasks {
+		trouble := t.Trouble()
+		if trouble == "" {
+			continue
+		}
+		if numbers[trouble] == nil {
+			order = append(order, trouble)
+		}
+		numbers[trouble] = append(numbers[trouble], t.Number)
+	}
+	var lines []string
+	for _, trouble := range order {
+		each := "the task of "
+		if len(numbers[trouble]) > 1 {
+			each = "each task of "
+		}
+		line := each + huntfolder.NameShards(numbers[trouble]) + " " + trouble
+		log := j.Log(numbers[trouble][0])
+		if last := lastLine(log); last != "" {
+			line += "; " + log + " ends with: " + last
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// lastLine returns the printable end of a file, or "" if it cannot be read.
+func lastLine(path string) string {
+	const most = 1000
+	file, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer file.Close()
+	_, _ = file.Seek(-most, io.SeekEnd) // a shorter file is read from its start
+	end, _ := io.ReadAll(io.LimitReader(file, most))
+	text := strings.TrimSpace(string(end))
+	return strings.Join(strings.FieldsFunc(text[strings.LastIndexByte(text, '\n')+1:], func(r rune) bool { return !unicode.IsPrint(r) }), " ")
+}

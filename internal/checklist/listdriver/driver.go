@@ -1,0 +1,180 @@
+package listdriver
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/trial"
+)
+
+// Options of a driver. All are required.
+type Options struct {
+	Drawer draw.Drawer
+	// Copies is how many can run at a time, and BusyCopies how many keep all processors busy.
+	Copies, BusyCopies int
+	TestsPerSuite      int           // so many single tests take as long as the suite
+	First              bool          // only the first finding matters
+	OnlyList           bool          // nothing follows the list
+	HalveFor           time.Duration // for how long a round may still be halved once the time is over; 0: none is ever halved
+
+	IsKnown func(trial.Symptom) bool
+	// Suspected is told of each failure that is now confirmed or searched for, and Judged of each row whose faults all have their outcomes.
+	Suspected func(faults int, symptom string)
+	Judged    func(row []listed.Result)
+}
+
+// Terms say what the driver may do now.
+type Terms struct {
+	Timing Timing
+	Start  time.Duration // of the whole system
+	IsLate bool          // the time is over, so only suspects are tried
+}
+
+// Driver has the items of a list, and what has become of them. Neither it nor its copies are safe for concurrent use.
+type Driver struct {
+	o       Options
+	order   Order
+	entries []*entry // as they are listed
+	urgent  []*entry // the same, the most urgent first
+
+	copies      []*Copy
+	searches    []*search
+	parts       int  // see [task.part]
+	hasOneRound bool // a checkpoint cannot make all checks
+}
+
+// New returns a driver with the entries of an earlier call, if there was one. Those without a verdict get another chance.
+func New(o Options, earlier []listed.Result) *Driver {
+	d := &Driver{o: o, hasOneRound: !canCheckRounds(o.Drawer.System)}
+	for _, e := range earlier {
+		d.entries = append(d.entries, recall(e))
+	}
+	d.Add()
+	return d
+}
+
+// Add adds the items that are new.
+func (d *Driver) Add(items ...listed.Fault) {
+	isListed := map[string]bool{}
+	for _, e := range d.entries {
+		isListed[e.Name()] = true
+	}
+	for _, i := range items {
+		if !isListed[i.Name()] {
+			d.entries = append(d.entries, recall(listed.Result{Fault: i}))
+		}
+	}
+	d.order = NewOrder(d.o.Drawer.System, d.items())
+	d.urgent = slices.SortedStableFunc(slices.Values(d.entries), func(x, y *entry) int { return d.order.Compare(x.Fault, y.Fault) })
+	d.update()
+}
+
+func (d *Driver) items() (all []listed.Fault) {
+	for _, e := range d.entries {
+		all = append(all, e.Fault)
+	}
+	return all
+}
+
+// Entries returns all, in the order in which they were added.
+func (d *Driver) Entries() (all []listed.Result) {
+	for _, e := range d.entries {
+		stored := e.stored()
+		if e.Standing == listed.Warned {
+			stored.Cause = cmp.Or(d.causeRepeatedBy(e), e.Cause)
+		}
+		all = append(all, stored)
+	}
+	return all
+}
+
+// IsDone reports whether each item has its outcome.
+func (d *Driver) IsDone() bool { return !slices.ContainsFunc(d.entries, (*entry).isOpen) }
+
+// GiveUp leaves the open items of a kind unjudged.
+func (d *Driver) GiveUp(kind listed.Kind, why string) {
+	for t := range d.openTasks() {
+		if t.entry.Kind == kind {
+			t.settle(listed.Result{Standing: listed.Unjudged, Text: why})
+		}
+	}
+	d.update()
+}
+
+// update gives the items their outcomes as far as their tasks have them, and reports the rows that this completes.
+func (d *Driver) update() {
+	d.leaveOutSequels()
+	for _, e := range d.entries {
+		if !e.isOpen() || !e.conclude() {
+			continue
+		}
+		var row []listed.Result
+		for _, other := range d.entries {
+			if other.Place == e.Place && other.Subject == e.Subject {
+				row = append(row, other.stored())
+			}
+		}
+		if !slices.ContainsFunc(row, func(other listed.Result) bool { return other.Standing == listed.Untried }) {
+			d.o.Judged(row)
+		}
+	}
+}
+
+// Progress is how far a list has got.
+type Progress struct {
+	Faults, Tried int // the second never falls, until the driver is closed
+	Suspects      int
+	Rest          time.Duration // about how long one copy would need for what is left
+}
+
+// Progress returns the present one.
+func (d *Driver) Progress(timing Timing) Progress {
+	p := Progress{Faults: len(d.entries)}
+	for _, e := range d.entries {
+		e.wasTried = e.wasTried || !e.isOpen() || !slices.ContainsFunc(e.tasks, (*task).isToBeMade)
+		if e.wasTried {
+			p.Tried++
+		}
+	}
+	var starts time.Duration
+	for t := range d.openTasks() {
+		if t.needsNewSystem() && !t.isBusy() {
+			starts++
+		}
+		if t.part > 0 {
+			p.Suspects++
+		}
+		if t.isToBeMade() {
+			p.Rest += t.cost(timing)
+		}
+	}
+	const withRepeatsAndCheckpoints = 2
+	const passesOfACopy = 4 // before and after its faults
+	p.Rest = withRepeatsAndCheckpoints*p.Rest + starts*(timing.SlowestStart()+passesOfACopy*timing.Suite)
+	return p
+}
+
+// Close ends the searches for which no time is left. No copy may be running.
+func (d *Driver) Close() error {
+	err := d.closeSearches(true)
+	for t := range d.openTasks() {
+		if t.wrong != nil {
+			text := t.wrong.Summary + "; no time was left to confirm that on a new system"
+			t.settle(listed.Result{Standing: listed.Unjudged, Text: text, InDoubt: t.isDoubted, IsPartial: true, Sightings: t.wrong.Sightings})
+		}
+	}
+	d.update()
+	for _, e := range d.entries {
+		e.wasTried = false
+		o := e.outcomeSoFar()
+		isWorthKeeping := o.IsPartial || o.InDoubt || (o.Standing != listed.Untried && !d.o.OnlyList) // a hunt passes without the other sites
+		if e.isOpen() && isWorthKeeping {
+			e.set(o)
+			e.IsPartial = true
+		}
+	}
+	return err
+}

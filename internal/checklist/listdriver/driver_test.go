@@ -1,0 +1,359 @@
+package listdriver
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/checklist/checklisttest"
+	"whitewater/internal/checklist/survey"
+	"whitewater/internal/network/request"
+	"whitewater/internal/trial"
+)
+
+// lostAt returns the item of the nth effect, which has a call of its own.
+func lostAt(n int) listed.Fault {
+	name := fmt.Sprint("POST /effect", n)
+	return listed.Fault{
+		Kind: listed.LostReply, Place: "api → pay", Subject: name, Title: "reply lost",
+		Aim:   request.Aim{From: "api", To: "pay", Name: name, Then: request.LoseReply},
+		Sites: []listed.Site{{Request: name, Call: fmt.Sprint("POST /call", n), Times: 1}},
+	}
+}
+
+func lostReplies(count int) (all []listed.Fault) {
+	for n := range count {
+		all = append(all, lostAt(n))
+	}
+	return all
+}
+
+func TestDriver_MakesEachFaultOfASoundSystemOnce(t *testing.T) {
+	records, runs := checklisttest.SuiteRuns(3, checklisttest.Shop()...)
+	for _, ofSuite := range [][]survey.Span{runs, nil} {
+		o, shown := optionsOf(t), 0
+		o.Judged = func(row []listed.Result) { shown += len(row) }
+		items, _ := survey.List(checklisttest.Source(o.Drawer, records, ofSuite))
+		items[1].NeedsOneClient = true
+		w := newWorld(t, o, items, nil).finish()
+		w.want(listed.Survived)
+		if len(w.made) != len(items) || shown != len(items) || w.tried != len(items) {
+			t.Errorf("of %d faults, %d were made, %d shown and %d counted", len(items), len(w.made), shown, w.tried)
+		}
+		w.wantValidPlans()
+	}
+}
+
+func TestDriver_JudgesOneFaultAmongOthers(t *testing.T) {
+	culprit := lostAt(5).Name()
+	for name, c := range map[string]struct {
+		is              trait
+		isKnown, isOnce bool
+		want            listed.Standing
+		made, findings  int
+	}{
+		"a wrong result is confirmed once": {is: wrong, want: listed.Failed, made: 2, findings: 1},
+		"one that does not recur":          {is: wrong, isOnce: true, want: listed.Warned, made: 3},
+		"one that is known":                {is: wrong, isKnown: true, want: listed.Known, made: 2},
+		"damage is halved":                 {is: damages, want: listed.Failed, made: 5, findings: 1},
+		"known damage":                     {is: damages, isKnown: true, want: listed.Known, made: 5},
+		"an odd failure":                   {is: odd, want: listed.Warned, made: 1},
+		"a warning with a time":            {is: warns, want: listed.Warned, made: 1},
+		"one without is halved":            {is: warnsLate, want: listed.Warned, made: 5},
+		"one miss":                         {is: missed, isOnce: true, want: listed.Survived, made: 2},
+		"only misses":                      {is: missed, want: listed.Unjudged, made: mostTries},
+		"no verdict":                       {is: undecided, want: listed.Unjudged, made: mostTries},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := optionsOf(t)
+			o.IsKnown = func(trial.Symptom) bool { return c.isKnown }
+			traits := map[string]trait{culprit: c.is}
+			w := newWorld(t, o, lostReplies(20), traits)
+			for w.timesMade(culprit) == 0 && w.step() {
+			}
+			if c.isOnce {
+				clear(traits)
+			}
+			w.finish().want(c.want, culprit)
+			if w.timesMade(culprit) != c.made || w.findings != c.findings || w.failedRounds > 0 {
+				t.Errorf("made %d times, with %d findings and %d failed rounds", w.timesMade(culprit), w.findings, w.failedRounds)
+			}
+		})
+	}
+}
+
+func TestDriver_RepeatsWhatATestCouldStillNotice(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind                 listed.Kind
+		then                 request.Action
+		is                   trait
+		times, made, skipped int
+	}{
+		"not masked":        {listed.LostReply, request.LoseReply, sound, 5, 1, 0},
+		"masked":            {listed.LostReply, request.LoseReply, masked, 5, 6, 0},
+		"masked very often": {listed.LostReply, request.LoseReply, masked, 39, 16, 24},
+		"a masked crash":    {listed.Crash, request.KillCallee, masked, 5, 3, 3},
+		"a timeout":         {listed.Late, request.LateReply, timedOut, 5, 2, 0},
+	} {
+		i := lostAt(0)
+		i.Kind = c.kind
+		i.Aim.Then = c.then
+		i.Sites[0].Times = c.times
+		i.Sites = append(i.Sites, listed.Site{Request: i.Aim.Name, Call: "POST /other", Times: 1, IsSpare: true})
+		w := newWorld(t, optionsOf(t), []listed.Fault{i}, map[string]trait{i.Name(): c.is}).finish()
+		if e := w.Entries()[0]; len(w.made) != c.made || len(e.Attempts) != c.made || e.Skipped != c.skipped {
+			t.Errorf("%s: %d were made, %d stored and %d skipped", name, len(w.made), len(e.Attempts), e.Skipped)
+		}
+	}
+}
+
+func TestDriver_FindsTheOnlyOccurrenceThatATestChecks(t *testing.T) {
+	items := lostReplies(2)
+	items[0].Sites[0].Times = 6
+	w := newWorld(t, optionsOf(t), items, nil)
+	w.traitOf = func(one *try) trait {
+		if one.Nth == 5 {
+			return wrong
+		}
+		return masked
+	}
+	w.finish().want(listed.Failed, items[0].Name())
+}
+
+func TestDriver_OneBugIsOneFinding(t *testing.T) {
+	for call, findings := range map[string]int{"POST /call0": 1, "POST /other": 2} {
+		items := lostReplies(3)
+		items[2].Sites[0].Call = call
+		w := newWorld(t, optionsOf(t), items, map[string]trait{items[0].Name(): wrong, items[2].Name(): wrong}).finish()
+		w.want(listed.Failed, items[0].Name(), items[2].Name())
+		if w.findings != findings || len(w.runs) != 1+findings {
+			t.Errorf("within %s: %d findings on %d copies", call, w.findings, len(w.runs))
+		}
+	}
+}
+
+func TestDriver_FirstTriesNothingElseUntilItsLeadIsConfirmed(t *testing.T) {
+	o := optionsOf(t)
+	o.First = true
+	w := newWorld(t, o, lostReplies(9), map[string]trait{lostAt(1).Name(): wrong})
+	for w.findings == 0 && w.step() {
+	}
+	if len(w.made) != 3 {
+		t.Errorf("it has made %v", w.made)
+	}
+}
+
+func TestDriver_AFailedRoundCountsWithoutTimeToHalveIt(t *testing.T) {
+	o := optionsOf(t)
+	o.HalveFor = 0
+	w := newWorld(t, o, lostReplies(2), map[string]trait{lostAt(1).Name(): damages}).finish()
+	w.want(listed.Unjudged, lostAt(0).Name(), lostAt(1).Name())
+	if w.failedRounds != 1 {
+		t.Errorf("%d rounds have failed", w.failedRounds)
+	}
+}
+
+func TestDriver_AnInterruptLosesOnlyTheLastRound(t *testing.T) {
+	items := lostReplies(11)
+	items[10].Sites[0].Times = 12
+	traits := map[string]trait{items[10].Name(): masked}
+	first := newWorld(t, optionsOf(t), items, traits)
+	for len(first.made) < roundSize+2 && first.step() {
+	}
+	first.interrupt()
+	second := newWorld(t, first.o, nil, traits)
+	second.Driver = New(first.o, first.Entries())
+	second.finish().want(listed.Survived)
+	if stored := second.Entries()[10].Attempts; len(second.made) != 22-roundSize || len(stored) != 12 {
+		t.Errorf("the second call has made %d faults, and has stored %v", len(second.made), stored)
+	}
+}
+
+func TestDriver_CountsAFaultBeforeItsCheckpoint(t *testing.T) {
+	w := newWorld(t, optionsOf(t), lostReplies(5), nil)
+	for len(w.made) < 3 && w.step() {
+	}
+	if w.tried != 3 || w.Entries()[0].Standing != listed.Untried {
+		t.Errorf("%d are counted, and the first has %+v", w.tried, w.Entries()[0])
+	}
+}
+
+func TestDriver_AMissBehindAHitOnTheSameLinkIsNotTheLast(t *testing.T) {
+	w := newWorld(t, optionsOf(t), lostReplies(2), nil)
+	needs := map[string]int{lostAt(0).Name(): mostTries, lostAt(1).Name(): mostTries + 1}
+	w.traitOf = func(one *try) trait {
+		if w.timesMade(one.Name())+1 < needs[one.Name()] {
+			return missed
+		}
+		return sound
+	}
+	w.finish().want(listed.Survived)
+}
+
+func TestDriver_LeavesOutWhatBeginsWithAFailedFault(t *testing.T) {
+	for first, want := range map[request.Action]listed.Standing{request.CloseReply: listed.LeftOut, request.Lose: listed.Untried} {
+		failed := listed.Result{Fault: lostAt(0), Standing: listed.Failed}
+		sequel := listed.Fault{Kind: listed.FollowUp, After: new(failed.Aim)}
+		sequel.After.Then = first
+		if got := New(optionsOf(t), []listed.Result{failed, {Fault: sequel}}).Entries()[1].Standing; got != want {
+			t.Errorf("after %s: %q", first, got)
+		}
+	}
+}
+
+// mayHave reports whether an item with a trait can rightly end with a standing. Any can be left out beside a finding.
+func mayHave(e listed.Result, is trait) bool {
+	switch e.Standing {
+	case listed.Survived:
+		return is == sound || is == masked
+	case listed.Failed, listed.Known:
+		return is == wrong || is == damages
+	case listed.Warned:
+		return slices.Contains([]trait{odd, warns, warnsLate}, is) || (e.OnlyWarns && (is == wrong || is == damages))
+	case listed.Unjudged, listed.NotApplicable:
+		return is == missed || is == undecided
+	}
+	return e.Standing == listed.LeftOut && e.Cause != ""
+}
+
+func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	o := optionsOf(t)
+	renewal := [][]request.Record{
+		checklisttest.Connection("clients", "api", "POST /renewals"), checklisttest.Connection("api", "pay", "POST /charges", "POST /charges"),
+	}
+	all := itemsOf(o, append(checklisttest.Shop(), renewal...)...)
+	rapid.Check(t, func(rt *rapid.T) {
+		o.Copies = rapid.IntRange(1, 4).Draw(rt, "copies")
+		o.BusyCopies = rapid.IntRange(1, o.Copies).Draw(rt, "busy")
+		o.First = rapid.Bool().Draw(rt, "first")
+		known := rapid.SampledFrom([]string{"", "books", "command"}).Draw(rt, "known")
+		o.IsKnown = func(s trial.Symptom) bool { return s.Check == known }
+		var items []listed.Fault
+		for _, n := range rapid.SliceOfNDistinct(rapid.IntRange(0, len(all)-1), 1, 25, rapid.ID).Draw(rt, "items") {
+			items = append(items, all[n])
+		}
+		traits := map[string]trait{}
+		for range rapid.IntRange(0, 5).Draw(rt, "culprits") {
+			i := items[rapid.IntRange(0, len(items)-1).Draw(rt, "culprit")]
+			choices := []trait{damages, missed, warns, warnsLate}
+			if i.IsAttempt() {
+				choices = append(choices, wrong, masked, odd, undecided)
+			}
+			traits[i.Name()] = rapid.SampledFrom(choices).Draw(rt, i.Name())
+		}
+		w := newWorld(t, o, items, traits)
+		w.t = rt
+		w.pick = func(choices int) int { return rapid.IntRange(0, choices-1).Draw(rt, "next") }
+		for _, e := range w.finish().Entries() {
+			if !mayHave(e, traits[e.Name()]) {
+				rt.Fatalf("%s has %+v after %q", e.Name(), e, w.made)
+			}
+		}
+		w.wantValidPlans()
+		if w.failedRounds > 0 {
+			rt.Fatalf("a failure has no fault after %q", w.made)
+		}
+	})
+}
+
+func TestDriver_EndsAndTicksNoWrongResultOfAnErraticSystem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	o := optionsOf(t)
+	items := lostReplies(6)
+	for n := range items[:3] {
+		items[n].Sites = append(items[n].Sites, listed.Site{Request: items[n].Aim.Name, Call: "POST /shared", Times: 2})
+	}
+	traits := rapid.SampledFrom([]trait{sound, sound, sound, masked, missed, undecided, odd, wrong, damages, warns, warnsLate})
+	rapid.Check(t, func(rt *rapid.T) {
+		o.Copies = rapid.IntRange(1, 3).Draw(rt, "copies")
+		o.BusyCopies = o.Copies
+		w := newWorld(t, o, items, nil)
+		w.t = rt
+		w.pick = func(choices int) int { return rapid.IntRange(0, choices-1).Draw(rt, "next") }
+		timeFor, wasWrong := 60-rapid.IntRange(0, 59).Draw(rt, "less time"), map[string]bool{}
+		w.traitOf = func(one *try) trait {
+			is := traits.Draw(rt, fmt.Sprint(one.Step, one.Site, one.Nth))
+			wasWrong[one.Name()] = wasWrong[one.Name()] || is == wrong
+			w.terms.IsLate = len(w.made) >= timeFor
+			return is
+		}
+		for _, e := range w.finish().Entries() {
+			isForgotten := e.Standing == listed.Untried && !w.terms.IsLate
+			if isForgotten || (wasWrong[e.Name()] && e.Standing == listed.Survived) {
+				rt.Fatalf("%s has %+v", e.Name(), e)
+			}
+		}
+	})
+}
+
+// BenchmarkDriver hands out a whole list.
+func BenchmarkDriver(b *testing.B) {
+	o := optionsOf(b)
+	for _, effects := range []int{100, 1000} {
+		items := lostReplies(effects)
+		b.Run(fmt.Sprint(effects), func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				newWorld(b, o, items, nil).finish()
+			}
+		})
+	}
+}
+
+func TestDriver_KeepsADoubtUntilItsFaultIsTriedAgain(t *testing.T) {
+	doubt := listed.Result{Fault: lostAt(0), Standing: listed.Unjudged, InDoubt: true, IsPartial: true}
+	d := New(optionsOf(t), []listed.Result{doubt})
+	if d.IsDone() {
+		t.Error("the fault is not tried again")
+	}
+	if err := d.Close(); err != nil || !d.Entries()[0].InDoubt {
+		t.Errorf("after a call without time: %+v, %v", d.Entries()[0], err)
+	}
+}
+
+func TestDriver_ConfirmsOnlyTheFirstTestThatShowsABug(t *testing.T) {
+	items := lostReplies(1)
+	items[0].Sites[0].Times = 5
+	items[0].Picks = [][]listed.Pick{nil}
+	for _, test := range []string{"a", "b", "c", "d", "e"} {
+		items[0].Picks[0] = append(items[0].Picks[0], listed.Pick{Test: test, Nth: 1, InSuite: 1})
+	}
+	w, last := newWorld(t, optionsOf(t), items, nil), ""
+	w.traitOf = func(one *try) trait {
+		last = one.Test
+		if one.Test == "a" {
+			return masked
+		}
+		return wrong
+	}
+	w.finish().want(listed.Failed, items[0].Name())
+	if last != "b" || len(w.runs) != 2 {
+		t.Errorf("the test %q was confirmed, and %d copies were started", last, len(w.runs))
+	}
+}
+
+func TestDriver_KeepsEachCopyToOneTemplate(t *testing.T) {
+	o, items := optionsOf(t), lostReplies(8)
+	o.Drawer.Templates = []string{"first", "second"}
+	listed.Under("second", items[2:6])
+	w := newWorld(t, o, items, map[string]trait{items[3].Name(): damages})
+	for w.step() {
+		for _, r := range w.running {
+			for _, one := range r.copy.round {
+				if got := r.copy.Plan().Load.Template; got != cmp.Or(one.Template, "first") {
+					t.Fatalf("%s is made under %s", one.Name(), got)
+				}
+			}
+		}
+	}
+	w.finish().want(listed.Failed, items[3].Name())
+}

@@ -1,0 +1,207 @@
+package listdriver
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/check"
+	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/judge"
+	"whitewater/internal/plan"
+	"whitewater/internal/trial"
+)
+
+// tracedTo returns a symptom that has shown after a try, with its origin.
+func tracedTo(one *try, s trial.Symptom) trial.Symptom {
+	if a := one.judged; a != nil && one.isOdd() && len(a.Failures) > 0 && s.Check == plan.FindCommand {
+		f := a.Failures[0]
+		s.Origin = attempt.Origin{
+			Failed: cmp.Or(f.Test, f.Gist()), Place: cmp.Or(one.Aim.From, one.Service),
+			Call: a.Run.Evidence.Call, Request: one.Aim.Name, Gist: f.Gist(), Doubled: a.Run.Doubled,
+		}
+		return s
+	}
+	words := []string{phrase.WithoutValues(s.Summary)}
+	for _, seen := range s.Sightings {
+		words = append(words, seen.Failed)
+	}
+	s.Origin = attempt.Origin{Failed: phrase.WithFormerPlurals(strings.Join(words, "; ")), Place: one.Place}
+	if s.Check == plan.FindExit && one.Aim.Name != "" {
+		s.Origin.EndedBy = s.Node + ": " + one.Aim.Name + strings.TrimPrefix(s.Cause, s.Broad)
+	}
+	return s
+}
+
+// isFindingOf reports whether an outcome is the failure of a traced symptom. Those of earlier releases have no origin.
+func isFindingOf(o listed.Result, s trial.Symptom) bool {
+	return o.Standing == listed.Failed && o.Origin.IsKnown() && trial.SameFailure(s, trial.Identity{Origin: o.Origin})
+}
+
+// isTwinOf reports whether two tasks wait to have the same wrong result confirmed.
+func (t *task) isTwinOf(other *task) bool {
+	return t != other && t.wrong != nil && other.wrong != nil && trial.SameFailure(*t.wrong, other.wrong.Identity)
+}
+
+// news returns the symptoms that the user does not know.
+func (d *Driver) news(all []trial.Symptom) []trial.Symptom {
+	return slices.DeleteFunc(slices.Clone(all), d.o.IsKnown)
+}
+
+// findingOf returns an entry that has failed with a traced symptom; nil if none has.
+func (d *Driver) findingOf(s trial.Symptom) *entry {
+	for _, e := range d.entries {
+		if isFindingOf(e.Result, s) {
+			return e
+		}
+	}
+	return nil
+}
+
+// causeRepeatedBy returns that of the finding which an entry has shown only as a warning; "" if there is none. A warning of a check, such
+// as that of a doubled write, repeats a finding if their faults leave the same request in the same state.
+func (d *Driver) causeRepeatedBy(warned *entry) string {
+	for _, e := range d.entries {
+		isAlike := e.Standing == listed.Failed && e.LeavesAs(warned.Aim)
+		if warned.Origin.IsKnown() {
+			isAlike = isFindingOf(e.Result, trial.Symptom{Identity: trial.Identity{Origin: warned.Origin}})
+		}
+		if isAlike {
+			return e.Cause
+		}
+	}
+	return ""
+}
+
+// suspectWrong takes an attempt that has failed. It needs a new system, unless another fault has confirmed the same failure.
+func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
+	t := one.task
+	own := slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool { return !one.IsBehind(f) })
+	symptom := trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own)
+	symptom = tracedTo(one, symptom)
+	isAwaited := t.wrong != nil
+	t.release()
+	t.wrong = &symptom
+	isAwaited = isAwaited || slices.ContainsFunc(slices.Collect(d.openTasks()), t.isTwinOf)
+	t.isDoubted = !d.o.OnlyList && !d.o.IsKnown(symptom)
+	d.parts++
+	t.part = d.parts
+	if found := d.findingOf(symptom); found != nil {
+		d.join(found.Result)
+	} else if !isAwaited && t.isOpen() {
+		d.o.Suspected(1, symptom.Summary)
+	}
+}
+
+// join puts the wrong results under a finding that are the same failure.
+func (d *Driver) join(found listed.Result) {
+	for t := range d.openTasks() {
+		if !t.isBusy() && d.isNewlyWrong(t) && isFindingOf(found, *t.wrong) {
+			found.Text = t.wrong.Summary
+			found.Sightings = t.wrong.Sightings
+			d.explain(t.search, []trial.Symptom{*t.wrong}, true)
+			t.settle(found)
+		}
+	}
+}
+
+// confirm takes a suspect that has gone wrong again, alone on a new system.
+func (r *round) confirm() error {
+	d, one := r.d, r.round[0]
+	t := one.task
+	if !t.isOpen() { // another attempt has settled its item meanwhile
+		return r.run.Discard()
+	}
+	symptoms := r.run.Symptoms(r.Result)
+	if len(symptoms) == 0 { // an excuse has allowed the failure
+		return r.concludeUnjudged(true)
+	}
+	news := d.news(symptoms)
+	d.explain(t.search, symptoms, len(news) > 0 && r.Result.Verdict == check.Fail)
+	switch {
+	case len(news) == 0:
+		return r.confirmKnown(one, symptoms[0])
+	case r.Result.Verdict != check.Fail:
+		o := listed.Result{Standing: listed.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: trial.SightingsOf(symptoms)}
+		return errors.Join(r.keep(one, o), r.run.Discard())
+	}
+	traced := tracedTo(one, news[0])
+	o := listed.Result{Standing: listed.Failed, Text: traced.Summary, Origin: traced.Origin}
+	var err error
+	if found := d.findingOf(traced); found != nil {
+		o.Cause = found.Cause
+		o.Sightings = trial.SightingsOf(symptoms) // the finding has only those of its own fault
+		err = r.run.Discard()
+	} else {
+		o.Cause, err = r.run.KeepFinding(r.asMade(one), news[0])
+	}
+	t.entry.Fault = r.asMade(one)
+	t.settle(o)
+	d.join(o)
+	if !d.hasFailed(one) {
+		d.leaveOutLike(one, o.Cause)
+	}
+	return err
+}
+
+// confirmKnown leaves out no similar fault: nobody is going to fix this bug and run the list again, so a new bug there would stay hidden.
+func (r *round) confirmKnown(one *try, first trial.Symptom) error {
+	o := r.run.OutcomeOfKnown(first)
+	switch {
+	case o.Standing == listed.Known:
+		one.task.settle(o)
+		one.task.dropRepeats()
+		return r.run.Record(r.Result, nil)
+	case one.task.tries == 0: // it may have been chance
+		one.task.search = nil
+		one.task.retry(o)
+		return r.run.Discard()
+	}
+	return errors.Join(r.keep(one, o), r.run.Discard())
+}
+
+// asMade returns an item of two faults as its first, if the second has not hit.
+func (r *round) asMade(one *try) listed.Fault {
+	i := one.Fault
+	if i.After != nil && !slices.ContainsFunc(r.Faults, one.IsMadeBy) {
+		i.Aim = *i.After
+		i.After = nil
+	}
+	return i
+}
+
+// leaveOutLike settles the tasks that leave a request as a try does whose damage has shown late. Each would cost another search.
+func (d *Driver) leaveOutLike(one *try, cause string) {
+	for t := range d.openTasks() {
+		isAlike := t.entry != one.task.entry && t.Site.Call == one.Site.Call && t.item().Repeats(one.Fault)
+		if isAlike && !t.isBusy() && t.wrong == nil {
+			t.leaveOut(one.Name(), cause)
+		}
+	}
+}
+
+// leaveOutRepeats settles the suspects of a round whose failure is that of a finding at their place. It reports whether there are any,
+// and then has the others tried again.
+func (r *round) leaveOutRepeats(symptoms []trial.Symptom) (has bool) {
+	news := r.d.news(symptoms)
+	if len(news) == 0 {
+		return false
+	}
+	for _, one := range r.acted {
+		if found := r.d.findingOf(tracedTo(one, news[0])); found != nil {
+			one.task.leaveOut(found.Name(), found.Cause)
+			has = true
+		}
+	}
+	if has {
+		releaseAll(r.acted)
+	}
+	return has
+}
+
+func (t *task) leaveOut(finding, cause string) {
+	t.settle(listed.Result{Standing: listed.LeftOut, Text: "it would only repeat the finding at " + finding, Cause: cause})
+}

@@ -1,0 +1,309 @@
+package listdriver
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"time"
+
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/checklist/survey"
+	"whitewater/internal/network/request"
+	"whitewater/internal/trial"
+)
+
+const (
+	// mostTries is how often a task is tried in vain until it is given up.
+	mostTries = 3
+	// mostInCall is at how many equal requests of one call a fault is made. Further ones come from a loop.
+	mostInCall = 4
+	// mostSlowOccurrences is [survey.MostOccurrences] for a slow fault.
+	mostSlowOccurrences = 3
+)
+
+// entry is an item with its tasks.
+type entry struct {
+	listed.Result
+	tasks    []*task
+	wasTried bool
+	partial  listed.Result // of an earlier call; it stands until the item has another
+}
+
+// state is how far a task has got in a round.
+type state int
+
+const (
+	inNoRound state = iota
+	running         // its steps have not ended
+	passedOn        // the next task of its item may follow, but no record shows its fault
+	made            // it only waits for its checkpoint
+)
+
+// task is an item at one occurrence of one site. An item that is no attempt has a single task.
+type task struct {
+	entry *entry
+	listed.Attempt
+	isRepeat   bool // of a fault that was masked
+	hasRepeats bool
+	needsSuite bool // its single test has not served
+	outcome    listed.Result
+	tries      int // that have not made or not judged it
+	state      state
+	isDoubted  bool           // its wrong result keeps a hunt from passing, even if nothing confirms it
+	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
+	search     *search        // the last that has made it a suspect; may be nil
+	wrong      *trial.Symptom // of its attempt, until that is confirmed
+}
+
+// recall returns an entry with the tasks that it has had, and those that are still open.
+func recall(stored listed.Result) *entry {
+	e := &entry{Result: stored}
+	if e.IsPartial {
+		e.partial = stored
+	}
+	if e.IsPartial || (e.Standing == listed.Unjudged && !e.InDoubt) {
+		e.set(listed.Result{})
+	}
+	if !e.isOpen() {
+		return e
+	}
+	e.Attempts = nil
+	e.Skipped = 0
+	if !e.IsAttempt() {
+		e.add(listed.Site{}, 1, false)
+	}
+	for _, site := range e.Sites {
+		if !site.IsSpare {
+			e.add(site, 1, false)
+		}
+		for nth := 2; nth <= min(site.InCall, site.Times, mostInCall); nth++ {
+			e.add(site, nth, false)
+		}
+	}
+	for n := 0; n < len(e.tasks); n++ {
+		t := e.tasks[n]
+		at := slices.IndexFunc(stored.Attempts, func(a listed.Attempt) bool { return a.Site == t.Site && a.Nth == t.Nth })
+		if at >= 0 && (stored.Attempts[at].Standing == listed.Survived || stored.Attempts[at].Standing == listed.NotApplicable) {
+			t.Attempt = stored.Attempts[at]
+			t.outcome.Standing = t.Standing
+			t.addRepeats()
+		}
+	}
+	return e
+}
+
+// set gives the fault a result, which may be that of another.
+func (e *entry) set(r listed.Result) {
+	r.Fault = e.Fault
+	r.Attempts = e.Attempts
+	r.Skipped = e.Skipped
+	e.Result = r
+}
+
+func (e *entry) isOpen() bool { return e.Standing == listed.Untried }
+
+func (e *entry) has(site listed.Site, nth int) bool {
+	return slices.ContainsFunc(e.tasks, func(t *task) bool { return t.Site == site && t.Nth == nth })
+}
+
+func (e *entry) add(site listed.Site, nth int, isRepeat bool) {
+	if !e.has(site, nth) {
+		e.tasks = append(e.tasks, &task{entry: e, Attempt: listed.Attempt{Site: site, Nth: nth}, isRepeat: isRepeat})
+	}
+}
+
+// stored returns the entry with the attempts that are judged.
+func (e *entry) stored() listed.Result {
+	stored := e.Result
+	for _, t := range e.tasks {
+		if e.IsAttempt() && t.Standing != listed.Untried {
+			stored.Attempts = append(stored.Attempts, t.Attempt)
+		}
+	}
+	return stored
+}
+
+// conclude gives the item the gravest outcome of its tasks, once one has failed or all are judged. It reports whether it has.
+func (e *entry) conclude() bool {
+	order := []listed.Standing{
+		listed.NotApplicable, listed.Survived, listed.Warned, listed.Known, listed.Unjudged, listed.LeftOut, listed.Untried,
+		listed.Failed,
+	}
+	gravest := slices.MaxFunc(e.tasks, func(x, y *task) int {
+		return cmp.Compare(slices.Index(order, x.Standing), slices.Index(order, y.Standing))
+	})
+	if at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt }); at >= 0 && gravest.Standing == listed.Unjudged {
+		gravest = e.tasks[at]
+	}
+	if gravest.Standing == listed.Untried {
+		return false
+	}
+	if len(e.Sites) > 1 {
+		e.Fault = e.At(gravest.Site)
+	}
+	e.set(gravest.outcome)
+	e.Sightings = nil
+	for _, t := range e.tasks {
+		e.Sightings = append(e.Sightings, t.outcome.Sightings...)
+	}
+	return true
+}
+
+// outcomeSoFar returns the gravest doubt or warning of an item that is still open; an empty outcome if it has none.
+func (e *entry) outcomeSoFar() listed.Result {
+	all := []listed.Result{e.partial}
+	for _, t := range e.tasks {
+		all = append(all, t.outcome)
+	}
+	for _, counts := range []func(listed.Result) bool{
+		func(o listed.Result) bool { return o.InDoubt },
+		func(o listed.Result) bool { return o.IsPartial },
+		func(o listed.Result) bool { return o.Standing == listed.Warned },
+	} {
+		if at := slices.IndexFunc(all, counts); at >= 0 {
+			return all[at]
+		}
+	}
+	return listed.Result{}
+}
+
+// openTasks visits those that lack an outcome, the most urgent first.
+func (d *Driver) openTasks() iter.Seq[*task] {
+	return func(yield func(*task) bool) {
+		for _, e := range d.urgent {
+			for _, t := range e.tasks {
+				if t.isOpen() && !yield(t) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (t *task) item() listed.Fault { return t.entry.At(t.Site) }
+
+// pick returns where the task is made.
+func (t *task) pick() listed.Pick {
+	p := t.entry.Pick(t.Site, t.Nth)
+	if t.needsSuite {
+		return p.WithSuite()
+	}
+	return p
+}
+
+func (t *task) isQuick() bool {
+	return t.pick().Test != "" && t.part == 0 && !t.entry.Kind.IsSlow() && !t.entry.Kind.Waits()
+}
+
+// cost estimates how long the task takes.
+func (t *task) cost(timing Timing) time.Duration {
+	if t.pick().Test != "" {
+		timing.Suite = timing.OneTest
+	}
+	return timing.Cost(t.entry.Fault)
+}
+
+func (t *task) isOpen() bool { return t.Standing == listed.Untried && t.entry.isOpen() }
+
+func (t *task) isBusy() bool { return t.state != inNoRound }
+
+func (t *task) isToBeMade() bool { return t.isOpen() && t.state != made }
+
+// addRepeats adds the tasks that the evidence of this one calls for. Of the tests that cause a request, only some check what became of it.
+func (t *task) addRepeats() {
+	e := t.entry
+	if t.TimedOut && t.Evidence.IsWrite && e.Aim.Then == request.LateReply {
+		for _, site := range e.Sites {
+			e.add(site, 1, false)
+		}
+	}
+	if !t.Evidence.IsMasked || t.isRepeat || slices.ContainsFunc(e.tasks, func(other *task) bool { return other.Site == t.Site && other.hasRepeats }) {
+		return
+	}
+	t.hasRepeats = true
+	left := survey.MostOccurrences - 1
+	if e.Kind.IsSlow() {
+		left = mostSlowOccurrences - 1
+	}
+	sites := slices.DeleteFunc(slices.Clone(e.Sites), func(s listed.Site) bool {
+		return s != t.Site && (s.Request != t.Site.Request || e.has(s, 1))
+	})
+	for nth := 1; len(sites) > 0; nth++ {
+		for _, site := range sites {
+			switch {
+			case e.has(site, nth):
+			case left > 0:
+				e.add(site, nth, true)
+				left--
+			default:
+				e.Skipped++
+			}
+		}
+		sites = slices.DeleteFunc(sites, func(s listed.Site) bool { return s.Times <= nth })
+	}
+}
+
+// dropRepeats removes the further occurrences of a site at which a test has noticed the fault.
+func (t *task) dropRepeats() {
+	t.entry.tasks = slices.DeleteFunc(t.entry.tasks, func(other *task) bool {
+		return other.isRepeat && other.Site == t.Site && other.isOpen() && !other.isBusy() && other.part == 0
+	})
+}
+
+// holdsBack reports whether the other tasks of its item wait for this one. In a fixed order, each list shows a bug at the same occurrence.
+func (t *task) holdsBack() bool {
+	return t.isOpen() && (t.wrong != nil || t.state == running)
+}
+
+// endSteps says that its copy has carried out the steps of the task. One that is settled by now stays out of the round.
+func (t *task) endSteps(isMade bool) {
+	switch {
+	case !t.isBusy():
+	case isMade:
+		t.state = made
+	default:
+		t.state = passedOn
+	}
+}
+
+// release makes the task wait for another round.
+func (t *task) release() { t.state = inNoRound }
+
+func (t *task) settle(o listed.Result) {
+	t.release()
+	t.outcome = o
+	t.Standing = o.Standing
+	t.wrong = nil
+}
+
+// retry is release for a task that a round has not made or not judged. After some tries, it gets an outcome instead.
+func (t *task) retry(last listed.Result) {
+	t.release()
+	t.tries++
+	t.needsSuite = t.needsSuite || (t.isLastTry() && t.wrong == nil)
+	if t.wrong != nil {
+		last = listed.Result{Standing: listed.Unjudged, Text: t.wrong.Summary + "; no new system could confirm that: " + last.Text}
+		last.InDoubt = t.isDoubted
+		last.Sightings = t.wrong.Sightings
+	}
+	if t.tries >= mostTries || (last.Standing == listed.NotApplicable && t.tries >= t.chances()) {
+		t.settle(last)
+	}
+}
+
+// isOptional reports whether the system may never give the task a chance. A deadlock needs a lock.
+func (t *task) isOptional() bool {
+	return t.entry.IsOptional || t.isRepeat || (t.entry.IsAttempt() && t.entry.Aim.Then == request.Abort)
+}
+
+// chances returns how often an optional task is tried.
+func (t *task) chances() int {
+	kinds := []listed.Kind{listed.Idle, listed.Power, listed.Migration, listed.LateLogin, listed.StartAlone}
+	if t.entry.IsAttempt() || slices.Contains(kinds, t.entry.Kind) {
+		return 1
+	}
+	return 2
+}
+
+// isLastTry reports whether the task gets a new system. A request may come only until a stock is used up, or a cache is warm.
+func (t *task) isLastTry() bool { return t.tries == mostTries-1 }

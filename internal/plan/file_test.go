@@ -148,7 +148,8 @@ func TestParse_FilesOfReleases(t *testing.T) {
 		t.Fatal(err)
 	}
 	storedIn := map[string]string{} // by the text of a file
-	for release, files := range map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 55, "6b66484d": 6, "bee8d125": 14, "a388caaa": 11} {
+	counts := map[string]int{"1ab35f1": 38, "e5366d0a": 78, "c19c431d": 55, "6b66484d": 6, "bee8d125": 14, "a388caaa": 11, "8fa93188": 6}
+	for release, files := range counts {
 		archive, err := txtar.ParseFile(filepath.Join("testdata", "releases", release+".txtar"))
 		if err != nil || len(archive.Files) != files {
 			t.Fatalf("%s: %v, want %d files", release, err, files)

@@ -37,6 +37,7 @@ func releases() []release {
 		{commit: "d6864e3f"},
 		{commit: "bee8d125"},
 		{commit: "a388caaa"},
+		{commit: "8fa93188"},
 	}
 }
 

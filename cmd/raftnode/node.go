@@ -24,6 +24,9 @@ import (
 	"whitewater/pkg/wire"
 )
 
+// showTimeout is the longest time by which showDirectory delays the exit.
+const showTimeout = 250 * time.Millisecond
+
 // node is a running node with its parts.
 type node struct {
 	config      *config
@@ -77,10 +80,22 @@ func (n *node) wait(ctx context.Context) (string, error) {
 	case <-n.replica.Done():
 		err := n.replica.Err()
 		if errors.Is(err, protocol.ErrOtherDirectory) {
-			return "", errors.Join(n.config.explainOtherDirectory(err), n.log.Bar())
+			err = errors.Join(n.config.explainOtherDirectory(err), n.log.Bar())
+			n.showDirectory()
 		}
 		return "", err
 	}
+}
+
+// showDirectory calls each peer once. The call names this node's directory, so the survivors can tell the operator why it has stopped.
+func (n *node) showDirectory() {
+	ctx, cancel := context.WithTimeout(context.Background(), showTimeout)
+	defer cancel()
+	var calls sync.WaitGroup
+	for _, p := range n.config.peers {
+		calls.Go(func() { _, _ = n.transport.Describe(ctx, p.id) }) // a peer that is down needs no news
+	}
+	calls.Wait()
 }
 
 // stop stops the node. If reason is not empty, the stop is graceful: the node transfers its leadership, waits up to drainTime for requests

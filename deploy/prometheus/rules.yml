@@ -148,7 +148,7 @@ groups:
         expr: raft_foreign_peers > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} of {{ $labels.cluster }} has met a second cluster with the same id."
+          summary: "{{ $labels.node }} of {{ $labels.cluster }} has met a second cluster."
 
       # Bugs: none of these may ever fire.
       - alert: RaftTwoLeadersInOneTerm

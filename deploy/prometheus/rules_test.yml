@@ -387,7 +387,7 @@ tests:
         alertname: RaftSecondCluster
         exp_alerts:
           - exp_labels: {cluster: c, node: n3, severity: critical}
-            exp_annotations: {summary: "n3 of c has met a second cluster with the same id."}
+            exp_annotations: {summary: "n3 of c has met a second cluster."}
       - {eval_time: 50s, alertname: RaftSecondCluster}
   - name: RaftDiskFull, the disk is full for half a minute
     interval: 1s

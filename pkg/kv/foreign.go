@@ -16,7 +16,7 @@ func secondCluster(st raft.Status) *overview.SecondCluster {
 	if len(st.ForeignPeers) == 0 {
 		return nil
 	}
-	return &overview.SecondCluster{Peers: st.ForeignPeers}
+	return &overview.SecondCluster{Peers: st.ForeignPeers, Outsiders: st.Outsiders, FoundsNothing: st.FoundsNothing}
 }
 
 // checkCluster reports a second cluster. A node with a leader stays ready, or a stray node could take a healthy cluster out of service.

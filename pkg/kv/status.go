@@ -30,6 +30,9 @@ type statusBody struct {
 
 	Heartbeats   *overview.Heartbeats `json:"heartbeats,omitempty"`
 	ForeignPeers []protocol.NodeID    `json:"foreign_peers,omitempty"`
+
+	SecondCluster *overview.SecondCluster `json:"second_cluster,omitempty"`
+	WipedPeers    []protocol.NodeID       `json:"wiped_peers,omitempty"`
 }
 
 func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
@@ -38,7 +41,7 @@ func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
 		ID: st.ID, Cluster: s.options.Cluster, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
 		LastIndex: st.LastIndex, DurableIndex: st.DurableIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
 		Members: st.Configuration.IDs(), Incarnation: s.options.Incarnation, Heartbeats: s.heartbeats(),
-		ForeignPeers: st.ForeignPeers,
+		ForeignPeers: st.ForeignPeers, SecondCluster: secondCluster(st), WipedPeers: st.WipedPeers,
 	})
 	return nil
 }

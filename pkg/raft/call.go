@@ -2,6 +2,7 @@ package raft
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -59,6 +60,9 @@ func (c *call) run() {
 		c.endLocked(now, err == nil)
 		if r.peers[m.To] == c.to { // otherwise the peer and its metrics were removed
 			r.stats.replied(m, reply, err)
+		}
+		if errors.Is(err, ErrWrongCluster) {
+			return n.RefusedByOtherCluster(now, m.To, m.RequestID)
 		}
 		if err != nil {
 			return n.Failed(now, m.To, m.RequestID)

@@ -18,6 +18,8 @@ var (
 	ErrDiskFull = protocol.ErrDiskFull
 	// ErrTransferring: see protocol.ErrTransferring.
 	ErrTransferring = protocol.ErrTransferring
+	// ErrWrongCluster is what a Transport returns if the node at a peer's address has the peer's name, and another cluster id.
+	ErrWrongCluster = errors.New("the node at the peer's address belongs to another cluster")
 	// ErrTransferFailed: see protocol.ErrTransferFailed.
 	ErrTransferFailed = protocol.ErrTransferFailed
 	// ErrChanging: see protocol.ErrChanging.

@@ -101,7 +101,7 @@ var collected = []struct {
 	{"raft_role", "1 for the node's present role, else 0; learner is a follower that does not vote.", []string{"role"}},
 	{"raft_known_leader", "1 for the member that leads according to this node, else 0.", []string{"leader"}},
 	{"raft_members", "Members of the cluster by suffrage: voter, learner, joining or leaving.", []string{"suffrage"}},
-	{"raft_foreign_peers", "Peers that belong to a second cluster with the same id.", nil},
+	{"raft_foreign_peers", "Peers that belong to a second cluster.", nil},
 	{"raft_first_log_index", "Index of the first entry in the log; 0: the log is empty.", nil},
 	{"raft_last_log_index", "Index of the last entry in the log.", nil},
 	{"raft_durable_log_index", "Highest index of the log on disk.", nil},

@@ -60,3 +60,13 @@ func (p *Pending) Wait(ctx context.Context) (protocol.Body, error) {
 func (r *Replica) ConnectionLost(from protocol.NodeID) {
 	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { return n.ConnectionLost(now, from) }) // ErrStopped is harmless
 }
+
+// CalledByOtherCluster reports that the transport has refused a request with another cluster id, from a peer that its settings name.
+func (r *Replica) CalledByOtherCluster(from protocol.NodeID) {
+	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { return n.CalledByOtherCluster(now, from) }) // ErrStopped is harmless
+}
+
+// PeerUses reports the data directory of a peer that has called about something other than Raft.
+func (r *Replica) PeerUses(peer protocol.NodeID, directory string) {
+	_ = r.step(func(n *protocol.Node, now time.Time) protocol.Output { return n.PeerUses(now, peer, directory) }) // ErrStopped is harmless
+}

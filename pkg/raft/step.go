@@ -108,6 +108,14 @@ func (r *Replica) observe(now time.Time, e protocol.Event) {
 		}
 	case protocol.SecondClusterFound:
 		r.opts.Logger.Error("peer belongs to a second cluster with the same id", "peer", e.Peer, "advice", protocol.SecondClusterAdvice)
+	case protocol.OutsiderFound:
+		text := "peer belongs to a second cluster, which was founded with other members"
+		if e.FoundsNothing {
+			text = "this node founds no cluster, because a peer belongs to another cluster already"
+		}
+		r.opts.Logger.Error(text, "peer", e.Peer, "advice", protocol.OutsiderAdvice)
+	case protocol.WipedPeerFound:
+		r.opts.Logger.Warn("peer has lost its data directory", "peer", e.Peer, "advice", protocol.WipedAdvice)
 	case protocol.ProtocolViolated:
 		r.opts.Logger.Error("peer broke the protocol", "peer", e.Peer, "what", e.What)
 	}

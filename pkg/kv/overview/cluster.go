@@ -34,6 +34,8 @@ type State struct {
 	CommitStall *CommitStall `json:"commit_stall,omitempty"` // only on a leader that commits nothing
 
 	SecondCluster *SecondCluster `json:"second_cluster,omitempty"` // nil: it has met none
+
+	WipedPeers []protocol.NodeID `json:"wiped_peers,omitempty"` // members that it last saw with another data directory
 }
 
 // Heartbeats counts the heartbeats of a node to the peer that got the most.

@@ -2,17 +2,28 @@ package overview
 
 import (
 	"fmt"
+	"slices"
 
 	"whitewater/pkg/raft/protocol"
 )
 
-// SecondCluster is a cluster with the same id that was founded apart from a node's own.
+// SecondCluster is a cluster that was founded apart from a node's own.
 type SecondCluster struct {
 	Peers []protocol.NodeID `json:"peers"`
+	// Outsiders are those Peers whose cluster was founded with other members. The others have founded the node's own cluster again.
+	Outsiders     []protocol.NodeID `json:"outsiders,omitempty"`
+	FoundsNothing bool              `json:"founds_nothing,omitempty"` // the node is new, and founds no cluster beside that one
 }
 
 // Describe returns the problem of this node and its remedy, as sentences.
 func (s *SecondCluster) Describe(node protocol.NodeID) string {
+	switch {
+	case s.FoundsNothing:
+		return fmt.Sprintf("%s founds no cluster, because another cluster exists already at %s: %s.", node, joinIDs(s.Peers), protocol.OutsiderAdvice)
+	case len(s.Outsiders) == len(s.Peers):
+		return fmt.Sprintf("%s has met a second cluster with other members at %s, and takes nothing from it: %s.",
+			node, joinIDs(s.Peers), protocol.OutsiderAdvice)
+	}
 	return fmt.Sprintf("%s has met a second cluster with the same id at %s, and takes nothing from it. Probably disks were lost: %s.",
 		node, joinIDs(s.Peers), protocol.SecondClusterAdvice)
 }
@@ -26,4 +37,11 @@ func (c *Cluster) secondClusters() []string {
 		}
 	}
 	return problems
+}
+
+// foundsNothing reports whether a node refuses to found the cluster.
+func (c *Cluster) foundsNothing() bool {
+	return slices.ContainsFunc(c.Nodes, func(n Node) bool {
+		return n.State != nil && n.SecondCluster != nil && n.SecondCluster.FoundsNothing
+	})
 }

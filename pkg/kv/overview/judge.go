@@ -65,7 +65,13 @@ func (c *Cluster) whyNoQuorum() string {
 	if len(members.Members) == 0 {
 		return fmt.Sprintf("%[1]s is not a member of a cluster yet: run raftnode members --add %[1]s=HOST:PORT with the --url of a member.", c.Asked)
 	}
-	answers := func(id protocol.NodeID) bool { return c.Node(id).State != nil }
+	if c.foundsNothing() {
+		return "The nodes have no leader, because one of them belongs to another cluster."
+	}
+	if lost := c.lostMajority(); lost != "" {
+		return lost
+	}
+	answers := func(id protocol.NodeID) bool { return c.Node(id).State != nil && !c.isWiped(id) }
 	if members.Decides(answers) && len(c.slowCalls()) > 0 {
 		return "The nodes have no leader, because their calls are too slow for their timeouts."
 	}
@@ -80,7 +86,7 @@ func (c *Cluster) whyNoQuorum() string {
 			continue
 		case answers(m.ID):
 			answering = append(answering, string(m.ID))
-		default:
+		case !c.isWiped(m.ID):
 			silent = append(silent, string(m.ID))
 		}
 		voters++
@@ -95,6 +101,9 @@ func (c *Cluster) whyNoQuorum() string {
 
 // problems returns what is wrong with one node.
 func (c *Cluster) problems(n Node) []string {
+	if c.isWiped(n.ID) {
+		return []string{fmt.Sprintf("%s has lost its data directory, and cannot take part with a new one: %s.", n.ID, protocol.WipedAdvice)}
+	}
 	if n.State == nil {
 		return []string{fmt.Sprintf("%s does not answer: %s.", n.ID, n.Error)}
 	}

@@ -23,10 +23,12 @@ func (n *Node) keepsApart(m Message) bool {
 			n.handleRefusal(m, theirs)
 			return true
 		}
-		if n.lineage.contradicts(m.From, replier(m.Body).Directory) {
+		if directory := replier(m.Body).Directory; n.lineage.contradicts(m.From, directory) {
+			n.noteDirectory(m.From, directory)
 			n.endUncounted(m) // its term may be that of another cluster
 			return true
 		}
+		delete(n.wiped, m.From)
 		return false
 	}
 	switch n.admit(m, theirs, hasLineage) {
@@ -34,10 +36,12 @@ func (n *Node) keepsApart(m Message) bool {
 		if isFromLeader(m.Body) && n.isAddressed(m) {
 			n.leaderDirectory = m.FromDirectory
 		}
+		delete(n.wiped, m.From)
 		return false
 	case foreign:
 		n.reportForeign(m.From)
 	}
+	n.noteDirectory(m.From, m.FromDirectory)
 	n.stopIfLost(m.From, theirs)
 	n.refuse(m)
 	return true
@@ -159,6 +163,7 @@ func (n *Node) handleRefusal(m Message, theirs lineage) {
 	if n.lineage.isApartFrom(theirs) {
 		n.reportForeign(m.From)
 	}
+	n.noteIfLeftOut(m.From, theirs)
 	n.stopIfLost(m.From, theirs)
 	if reply, ok := m.Body.(RequestVoteReply); ok {
 		n.handleRequestVoteReply(m, reply)

@@ -10,6 +10,7 @@ type campaign struct {
 	open     bool
 	preVote  bool
 	transfer bool // the leader asked for this election with TimeoutNow
+	waiting  bool // it has a majority, and waits for the other founders
 	began    time.Time
 	asked    map[uint64]NodeID   // vote requests without a reply, by requestID
 	votes    map[NodeID]bool     // whether each voter that replied granted its vote
@@ -27,7 +28,7 @@ func (n *Node) electionTimedOut() {
 		n.resetElectionTimer()
 		return
 	}
-	if n.opts.DisablePreVote {
+	if n.opts.DisablePreVote && !n.foundsNothing() {
 		n.startElection(reason)
 		return
 	}
@@ -96,7 +97,16 @@ func (n *Node) countVote(voter NodeID, who Identity, granted bool) {
 		return
 	}
 	n.campaign.votes[voter], n.campaign.known[voter] = granted, who
+	n.decideCampaign()
+}
+
+// decideCampaign ends the campaign if it is won or lost.
+func (n *Node) decideCampaign() {
 	switch won, lost := n.config().quorum().tally(n.campaign.votes); {
+	case won && n.foundsNothing():
+		n.become(LoseElection)
+		n.resetElectionTimer()
+	case won && n.waitsForFounders():
 	case won && n.campaign.preVote:
 		n.startElection(n.campaignReason())
 	case won:

@@ -32,11 +32,15 @@ func (n *Node) reportForeign(peer NodeID) {
 
 // forgetForeign ends old reports. A node without a leader keeps them: the second cluster stops itself, but the operator must still act.
 func (n *Node) forgetForeign() {
-	if len(n.foreignPeers) == 0 || n.leader == "" {
+	if len(n.foreignPeers)+len(n.outsiders) == 0 || n.leader == "" {
 		return
 	}
-	maps.DeleteFunc(n.foreignPeers, func(_ NodeID, seen time.Time) bool {
+	isOld := func(_ NodeID, seen time.Time) bool {
 		return n.now.Sub(seen) > foreignTimeouts*n.opts.ElectionTimeout
+	}
+	maps.DeleteFunc(n.foreignPeers, isOld)
+	maps.DeleteFunc(n.outsiders, func(peer NodeID, seen time.Time) bool {
+		return isOld(peer, seen) || n.directoryOf(peer) != ""
 	})
 }
 

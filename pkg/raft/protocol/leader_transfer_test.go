@@ -10,7 +10,7 @@ import (
 const notYetSilent = 350 * time.Millisecond
 
 // idleWithDeadFollower returns a cluster in which all logs are equal. The follower that comes places after the leader crashed some time ago.
-func idleWithDeadFollower(t *testing.T, places int, ago time.Duration) (c *cluster, leader, dead NodeID) {
+func idleWithDeadFollower(t testing.TB, places int, ago time.Duration) (c *cluster, leader, dead NodeID) {
 	c = newCluster(t, 1, 3, 0, func(*Options) {})
 	leader = c.awaitLeader(5*time.Second, "")
 	c.awaitCommit(5 * time.Second)
@@ -40,12 +40,14 @@ func TestTransfer_AvoidsDeadFollower(t *testing.T) {
 }
 
 // A check of the quorum during the transfer must not postpone its end.
-func TestTransfer_FailsAfterOneElectionTimeout(t *testing.T) {
+func TestTransfer_FailsAfterOneElectionTimeout(t *testing.T) { failedTransfer(t) }
+
+func failedTransfer(t testing.TB) {
 	c, leader, dead := idleWithDeadFollower(t, 1, notYetSilent)
 	c.transfer(leader, dead)
 	c.run(c.nodes[leader].opts.ElectionTimeout + time.Millisecond)
 	if err := c.proposeTo(leader); err != nil {
-		t.Errorf("proposal after an election timeout: %v", err)
+		c.fail("proposal after an election timeout: %v", err)
 	}
 }
 

@@ -39,7 +39,7 @@ func TestMutants(t *testing.T) {
 		{"read-no-noop", "read got index", randomRunBare},
 		{"read-shares-index", "read got index", randomRunBare},
 		{"read-lease-pause", "read got index", leaseAfterPause},
-		{"transfer-stuck", "", randomRunDefault},
+		{"transfer-stuck", "proposal after an election timeout", func(t testing.TB, _ uint64) { failedTransfer(t) }},
 		{"read-ack-reused", "no node confirmed", readOnEarlierRequests},
 		{"prevote-no-log", "raised the term", outdatedCandidate},
 		{"ae-match-falls", "match index", lateReplies},

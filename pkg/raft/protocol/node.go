@@ -38,6 +38,8 @@ type Node struct {
 	lineage         lineage
 	leaderDirectory string               // data directory of the last leader that was admitted, which this node's log may not name yet
 	foreignPeers    map[NodeID]time.Time // when each last showed that it belongs to a second cluster
+	outsiders       map[NodeID]time.Time // when each last showed that its cluster was founded with other members
+	wiped           map[NodeID]string    // the recorded directory of each member that has shown another one
 
 	// As a follower.
 	leaderCommit  Index     // highest commit index that the leader has sent
@@ -97,6 +99,8 @@ func New(opts Options, state State, now time.Time) (*Node, error) {
 		now:           now,
 		started:       now,
 		foreignPeers:  make(map[NodeID]time.Time),
+		outsiders:     make(map[NodeID]time.Time),
+		wiped:         make(map[NodeID]string),
 		lastHeartbeat: make(map[NodeID]time.Time),
 		space:         diskSpace{free: unlimited, unknown: opts.MinFreeBytes > 0},
 	}
@@ -125,6 +129,8 @@ func (n *Node) Tick(now time.Time) Output {
 		n.checkQuorum()
 		n.checkDisk()
 		n.recheckSpace()
+	case n.campaign.waiting:
+		n.decideCampaign()
 	default:
 		n.electionTimedOut()
 	}
@@ -145,6 +151,7 @@ func (n *Node) Receive(now time.Time, m Message) Output {
 	if n.keepsApart(m) || n.misdirected(m) {
 		return n.take()
 	}
+	delete(n.outsiders, m.From)
 	switch body := m.Body.(type) {
 	case RequestVoteRequest:
 		n.handleRequestVote(m, body)
@@ -182,6 +189,9 @@ func (n *Node) Failed(now time.Time, to NodeID, requestID uint64) Output {
 		n.requestFailed(p, requestID)
 	}
 	n.forwardFailed(requestID)
+	if n.campaign.waiting {
+		n.decideCampaign()
+	}
 	return n.take()
 }
 

@@ -71,6 +71,12 @@ type Status struct {
 
 	// ForeignPeers belong to a cluster that was founded apart from this node's. This node takes nothing from them. Ascending.
 	ForeignPeers []NodeID
+	// Outsiders are those ForeignPeers that this node's settings name, but whose cluster was founded with other members. Ascending.
+	Outsiders []NodeID
+	// FoundsNothing means that this node has no log yet, and elects no first leader, because of its Outsiders.
+	FoundsNothing bool
+	// WipedPeers are members that were last seen with another data directory than the configuration names. Ascending.
+	WipedPeers []NodeID
 
 	DiskFull      bool                  // a leader would refuse proposals, because the disk has too little space
 	DiskHangs     bool                  // storage has finished nothing for DiskTimeout
@@ -101,9 +107,13 @@ func (n *Node) Status() Status {
 		LeaderContact: n.leaderContact, DiskHangs: n.diskHangs(), DiskFull: n.diskFull(),
 		Configuration: n.config(), ConfigurationIndex: n.configIndex(), ConfigurationCommitted: n.configIndex() <= n.commitIndex,
 	}
-	if len(n.foreignPeers) > 0 {
-		s.ForeignPeers = slices.Sorted(maps.Keys(n.foreignPeers))
+	if len(n.foreignPeers)+len(n.outsiders) > 0 {
+		s.Outsiders, s.FoundsNothing = slices.Sorted(maps.Keys(n.outsiders)), n.foundsNothing()
+		s.ForeignPeers = slices.AppendSeq(slices.Clone(s.Outsiders), maps.Keys(n.foreignPeers))
+		slices.Sort(s.ForeignPeers)
+		s.ForeignPeers = slices.Compact(s.ForeignPeers)
 	}
+	s.WipedPeers = n.wipedIDs()
 	s.DueIndex = n.clusterCommit.due(n.now)
 	s.LagUnknown = n.role != Leader && n.leaderContact.IsZero()
 	if len(n.disk.pending) > 0 {

@@ -49,7 +49,7 @@ var Checks = []Check{
 	{CommitMajority, "what a leader commits is on the disks of a majority of its configuration", "each commit of a leader"},
 	{Durability, "a restarted node still has its term, its vote and the entries that it acknowledged", "each start"},
 	{StorageRecovers, "a node starts and runs unless its disk fails", "each start, each write"},
-	{OneHistory, "a node takes nothing from a cluster that was founded apart from its own, and reports it; a founder that is shown to have lost its directory stops for good", "each message between two clusters, each report, the end"},
+	{OneHistory, "a node takes nothing from a cluster that was founded apart from its own, and reports it; a founder that is shown to have lost its directory stops for good; a founder founds nothing while another that it names runs in another cluster", "each message between two clusters, each report, the end"},
 	{ExactlyOnce, "an operation of a session takes effect at one index only, however often it is repeated; a live session is never forgotten", "each applied entry, each reply"},
 	{Acknowledged, "an operation that was reported as done took effect at a committed index, with the reported result; a refused one did not", "each reply"},
 	{FreshReads, "a read sees everything that was committed when it began (§8)", "the end of each read"},

@@ -15,7 +15,7 @@ const (
 )
 
 // diskLoss is the last phase of a run: the nodes in Plan.Wiped lose their disks at once, and start with their first settings. They may
-// found a second cluster, which an oracle of its own checks.
+// found a second cluster, which an oracle of its own checks. The new nodes of Plan.MorePeers count as wiped.
 type diskLoss struct {
 	r         *run
 	oracle    oracle
@@ -36,19 +36,10 @@ func (l *diskLoss) hasWiped(s *server) bool { return slices.Contains(l.wiped, s)
 
 // loseDisks runs the last phase.
 func (r *run) loseDisks() {
-	if r.failure != nil || len(r.plan.Wiped) == 0 {
+	if r.failure != nil || len(r.plan.Wiped) == 0 || !r.awaitQuiet() {
 		return
 	}
-	r.advance(settleTime, never)                  // until the leader has stopped sending to removed members
-	if count := len(r.plan.Requests); count > 0 { // a client's session would be unknown to a second cluster
-		r.advance(max(0, r.plan.Requests[count-1].At-r.now)+time.Millisecond, never)
-	}
-	isQuiet := r.advance(convergeLimit, r.agree)
-	leader := r.leader()
-	if !isQuiet {
-		return
-	}
-	members := leader.Configuration()
+	members := r.leader().Configuration()
 	r.trace("", Phase("disks are lost, and all nodes start with their first settings"))
 	r.loss = diskLoss{r: r, oracle: newOracle(r), old: map[string]bool{}}
 	for _, s := range r.servers {
@@ -61,6 +52,15 @@ func (r *run) loseDisks() {
 	}
 	r.loss.checkFoundersStop()
 	r.loss.checkMajorityCommits(members)
+}
+
+// awaitQuiet reports whether the clients have finished and the nodes agree.
+func (r *run) awaitQuiet() bool {
+	r.advance(settleTime, never)                  // until the leader has stopped sending to removed members
+	if count := len(r.plan.Requests); count > 0 { // a client's session would be unknown to a second cluster
+		r.advance(max(0, r.plan.Requests[count-1].At-r.now)+time.Millisecond, never)
+	}
+	return r.advance(convergeLimit, r.agree)
 }
 
 // strike wipes a node if the plan says so, and draws when it starts again. Some survivors keep running.

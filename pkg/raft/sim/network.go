@@ -124,6 +124,10 @@ func (n *network) arrive(from, to *server, life int, sent time.Duration, m proto
 	}
 	to.now(to.life, func() {
 		n.trace(Delivery{Message: m, Sent: sent, promise: p})
+		if from.cluster != to.cluster {
+			n.refuseOtherCluster(from, to, life, m)
+			return
+		}
 		to.lastRequestID++
 		to.pending[to.lastRequestID] = pending{from, life, m.RequestID, p}
 		m.RequestID = to.lastRequestID

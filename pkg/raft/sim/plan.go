@@ -23,6 +23,8 @@ type Plan struct {
 
 	// Wiped lists nodes, counted from 0. At the end of the run they all lose their disks, and start with their first settings.
 	Wiped []int `yaml:",omitempty"`
+	// MorePeers ends the run with new nodes that try to found a larger cluster; empty: it does not. It excludes Wiped.
+	MorePeers PeersMistake `yaml:",omitempty"`
 }
 
 // Tuning is how the nodes are configured. Zero fields mean Raft's defaults.

@@ -60,6 +60,9 @@ func Draw(seed uint64) Plan {
 		p.drawFullDisks(stream(seed, "full disks", 0))
 	}
 	p.drawWiped(stream(seed, "wiped", 0))
+	if len(p.Wiped) == 0 {
+		p.MorePeers = one(stream(seed, "more peers", 0), WhileUp, WhileDown, "", "", "", "", "", "")
+	}
 	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
 	return p
 }

@@ -41,6 +41,12 @@ func (p Plan) Validate() error {
 			return fmt.Errorf("plan: wiped: there is no node %d", node)
 		}
 	}
+	if !slices.Contains([]PeersMistake{"", WhileUp, WhileDown}, p.MorePeers) {
+		return fmt.Errorf("plan: morepeers is %q: write %s or %s", p.MorePeers, WhileUp, WhileDown)
+	}
+	if p.MorePeers != "" && len(p.Wiped) > 0 {
+		return fmt.Errorf("plan: both wiped and morepeers (%s) end the run: remove one of them", p.MorePeers)
+	}
 	for i, f := range p.Faults {
 		if min(f.Target.Node, f.Other.Node) < 0 || max(f.Target.Node, f.Other.Node) >= nodes || !slices.Contains(faultKinds, f.Kind) {
 			return fmt.Errorf("plan: fault %d: there is no node %d or %d, or no kind %q", i, f.Target.Node, f.Other.Node, f.Kind)

@@ -29,6 +29,9 @@ func (p Plan) String() string {
 	for _, node := range p.Wiped {
 		fmt.Fprintf(&b, "  at the end    %s loses its disk\n", nodeID(node))
 	}
+	if p.MorePeers != "" {
+		fmt.Fprintf(&b, "  at the end    new nodes name more peers (%s)\n", p.MorePeers)
+	}
 	return b.String()
 }
 

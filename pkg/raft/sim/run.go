@@ -49,6 +49,7 @@ func Run(o Options, plan Plan) (report Report) {
 	r.heal()
 	r.converge()
 	r.loseDisks()
+	r.nameMorePeers()
 	return report
 }
 

@@ -22,6 +22,7 @@ type server struct {
 	rand  *rand.Rand
 	disk  *disk
 
+	cluster  string
 	founders []protocol.NodeID
 	joins    bool // it waits to be added
 	broken   bool // it must not be started
@@ -50,7 +51,7 @@ type server struct {
 }
 
 func newServer(r *run, index int, founders []protocol.NodeID) *server {
-	s := &server{r: r, id: nodeID(index), index: index, rand: stream(r.plan.Seed, "node", uint64(index)), founders: founders}
+	s := &server{r: r, id: nodeID(index), index: index, rand: stream(r.plan.Seed, "node", uint64(index)), cluster: firstCluster, founders: founders}
 	s.disk, s.address = newDisk(s), "at "+string(s.id)
 	s.joins = index >= len(founders)
 	return s
@@ -78,7 +79,7 @@ func (s *server) start() {
 		return
 	}
 	options := storage.Options{
-		Dir: dataDir, ClusterID: "sim", NodeID: s.id, SegmentBytes: s.r.plan.Tuning.SegmentBytes, LogMemoryBytes: s.r.plan.Tuning.LogMemoryBytes,
+		Dir: dataDir, ClusterID: s.cluster, NodeID: s.id, SegmentBytes: s.r.plan.Tuning.SegmentBytes, LogMemoryBytes: s.r.plan.Tuning.LogMemoryBytes,
 		FS: fillableFS{s.disk.fs, s.disk}, Rand: s.disk.random(),
 		MinFreeBytes: int64(s.r.plan.Tuning.MinFreeBytes / 2), // as in raftnode
 	}

@@ -135,6 +135,7 @@ func lossy(p *Plan) { p.Network.Loss, p.Duration = 0.3, 50*time.Second }
 
 // applyTwice executes each entry, even if it repeats an operation, like a machine without sessions.
 func applyTwice(m *faultyMachine, entries []protocol.Entry) error {
+	var effects []Effect // of all entries: the ledger keeps only those of its last call
 	for _, e := range entries {
 		var op Operation
 		if e.Kind == protocol.EntryCommand {
@@ -148,7 +149,9 @@ func applyTwice(m *faultyMachine, entries []protocol.Entry) error {
 		if err := m.own([]protocol.Entry{e}); err != nil {
 			return err
 		}
+		effects = append(effects, m.ledger.effects...)
 	}
+	m.ledger.effects = effects
 	return nil
 }
 

@@ -30,6 +30,10 @@ func until(p Plan, end time.Duration) Plan {
 }
 
 func (s *shrinker) dropFaults() {
+	s.drop(func(p Plan) int { return min(1, len(p.MorePeers)) }, func(p Plan, _, _ int) Plan {
+		p.MorePeers = ""
+		return p
+	})
 	s.drop(func(p Plan) int { return len(p.Wiped) }, func(p Plan, from, to int) Plan {
 		p.Wiped = slices.Concat(p.Wiped[:from], p.Wiped[to:])
 		return p

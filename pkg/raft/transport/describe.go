@@ -36,6 +36,9 @@ func (s *NodeService) Describe(args *DescribeArgs, reply *DescribeReply) error {
 	if err := s.admit(&args.Header); err != nil {
 		return err
 	}
+	if receiver, ok := s.raft.receiver.(strangerReceiver); ok {
+		receiver.PeerUses(args.From, args.Directory)
+	}
 	if describe := s.raft.t.opts.Describe; describe != nil {
 		reply.Text = describe()
 	}

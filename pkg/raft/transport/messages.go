@@ -3,6 +3,7 @@ package transport
 import (
 	"errors"
 
+	"whitewater/pkg/raft"
 	"whitewater/pkg/raft/protocol"
 	"whitewater/pkg/wire"
 )
@@ -23,7 +24,7 @@ var (
 	// ErrNoAddress means that neither Options.Peers nor SetMembers has an address for the peer.
 	ErrNoAddress = errors.New("the peer's address is not known")
 	// ErrWrongCluster means that the node at the peer's address belongs to another cluster.
-	ErrWrongCluster = errors.New("the node at the peer's address belongs to another cluster")
+	ErrWrongCluster = raft.ErrWrongCluster
 	// ErrWrongReceiver means that the node at the peer's address has another id.
 	ErrWrongReceiver = errors.New("the node at the peer's address is another member")
 	// ErrWrongSender means that a request names another sender than the certificate of its connection.

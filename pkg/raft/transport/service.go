@@ -2,6 +2,7 @@ package transport
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 
@@ -76,6 +77,7 @@ func (s *Service) admit(h *Header, request protocol.Body) (*raft.Pending, error)
 	h.conn.Enter(h.seq)
 	defer h.conn.Leave(h.seq)
 	if err := s.check(h); err != nil {
+		s.reportOtherCluster(h, err)
 		return nil, err
 	}
 	s.t.announced(h)
@@ -91,15 +93,31 @@ func (s *Service) admit(h *Header, request protocol.Body) (*raft.Pending, error)
 	return s.receiver.Receive(h.From, request), nil
 }
 
+// strangerReceiver is a Receiver that wants to know of peers that are not what they should be.
+type strangerReceiver interface {
+	CalledByOtherCluster(from protocol.NodeID)
+	PeerUses(peer protocol.NodeID, directory string)
+}
+
+var _ strangerReceiver = (*raft.Replica)(nil)
+
+// reportOtherCluster tells the receiver if check has found one of Options.Peers in another cluster.
+func (s *Service) reportOtherCluster(h *Header, refusal error) {
+	receiver, ok := s.receiver.(strangerReceiver)
+	if ok && errors.Is(refusal, ErrWrongCluster) && s.t.opts.Peers[h.From] != "" {
+		receiver.CalledByOtherCluster(h.From)
+	}
+}
+
 // check rejects requests that are not for this node, or whose sender has the certificate of another node.
 func (s *Service) check(h *Header) error {
 	switch {
 	case s.t.opts.Security != nil && h.conn.Client() != string(h.From):
 		return fmt.Errorf("%w: the certificate is that of %q, the request is from %.40q", ErrWrongSender, h.conn.Client(), h.From)
+	case h.To != s.t.opts.ID: // first, so that a mistyped address is not taken for a founder in another cluster
+		return fmt.Errorf("%w: it is %s, the request is for %.40s", ErrWrongReceiver, s.t.opts.ID, h.To)
 	case h.Cluster != s.t.opts.Cluster:
 		return fmt.Errorf("%w: it is in cluster %q, the request is for cluster %q", ErrWrongCluster, s.t.opts.Cluster, h.Cluster)
-	case h.To != s.t.opts.ID:
-		return fmt.Errorf("%w: it is %s, the request is for %.40s", ErrWrongReceiver, s.t.opts.ID, h.To)
 	case len(h.From) > maxNameBytes:
 		return fmt.Errorf("%w: the sender's id has %d bytes: at most %d are allowed", wire.ErrMalformed, len(h.From), maxNameBytes)
 	}

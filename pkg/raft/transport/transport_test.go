@@ -175,6 +175,7 @@ func TestTransport_RefusesWhatIsNotMeantForIt(t *testing.T) {
 		want    error
 	}{
 		{"another cluster", Options{Cluster: "other", ID: "n2", Peers: map[protocol.NodeID]string{"n1": address}}, "n1", ErrWrongCluster},
+		{"another name in another cluster", Options{Cluster: "other", ID: "n2", Peers: map[protocol.NodeID]string{"n3": address}}, "n3", ErrWrongReceiver},
 		{"another member", Options{Cluster: "c", ID: "n2", Peers: map[protocol.NodeID]string{"n3": address}}, "n3", ErrWrongReceiver},
 	} {
 		t.Run(c.name, func(t *testing.T) {

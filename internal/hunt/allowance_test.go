@@ -15,7 +15,6 @@ import (
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/trialtest"
@@ -157,21 +156,4 @@ func TestHunt_DoesNotPassIfADoubtHadNoTimeForItsRepeats(t *testing.T) {
 			t.Errorf("%+v, %v", s, err)
 		}
 	})
-}
-
-func TestHunt_SlowFailedRoundsShareOneAllowance(t *testing.T) {
-	const search, allowance, overtime = 2 * time.Minute, time.Minute, 30 * time.Second
-	for _, hang := range []time.Duration{35 * time.Second, 50 * time.Second, 70 * time.Second} {
-		w := world{faults: []string{}, bugs: []bug{bugAt("twice", commit), bugAt("unsent", receipt)}, hang: hang}
-		w.change = func(o *hunt.Options) {
-			o.For = search
-			o.ShrinkFor = allowance
-		}
-		folder := newFolder(t, 1, 1)
-		took := w.hunt(t, folder)
-		failures, err := folder.Failures()
-		if err != nil || len(failures) == 0 || took > search+overtime+allowance {
-			t.Errorf("a failed run takes %v more: %d failures in %v (%v)", hang, len(failures), took, err)
-		}
-	}
 }

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/huntpage"
 )
 
 func TestHunt_AFailureOfTheInstrumentsIsUnknownAndHidesNoOther(t *testing.T) {

@@ -1,7 +1,3 @@
-// Package hunt searches for failures of a system: it draws plans (package draw), runs and judges them on all cores, groups the failures by
-// their cause, and reduces the first of each cause (package shrink). Package huntfolder has what it records. docs/guides/hunt.md is the manual.
-//
-// A hunt of services begins with their checklist (packages survey and listdriver; list*.go). The command "checklist" ends with it.
-//
-// The hunt knows nothing about particular bugs.
+// Package hunt searches for failures of a system with plans that it draws at random (package draw). A hunt of services first calls their
+// checklist. Package campaign makes the runs of both. docs/guides/hunt.md is the manual.
 package hunt

@@ -11,9 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/findings"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
+	"whitewater/internal/checklist"
 	"whitewater/internal/hunt"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -32,7 +36,7 @@ func newFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
 }
 
 // scripted returns options whose runs have the given findings in turn. The hunt is interrupted when none are left.
-func scripted(t *testing.T, folder *huntfolder.Folder, script ...[]check.Finding) (context.Context, hunt.Options) {
+func scripted(t *testing.T, folder *huntfolder.Folder, script ...[]check.Finding) (context.Context, options) {
 	t.Helper()
 	ctx, runner := scriptedRunner(t, script...)
 	return ctx, optionsWith(folder, runner)
@@ -56,21 +60,31 @@ func interrupted() trial.Outcome {
 	return trial.Outcome{Result: runfolder.Result{Verdict: check.Unknown, Interrupted: true}}
 }
 
-func optionsWith(folder *huntfolder.Folder, runner trial.Runner) hunt.Options {
-	sys := (*system.System)(nil).OrDefault()
-	return hunt.Options{
-		Folder: folder, Drawer: draw.Drawer{System: sys}, For: time.Hour, Parallel: 1, Trials: trial.New(runner, sys),
-		Report: func(string, string) (string, error) { return "", nil }, Found: func(huntfolder.Failure) {},
-	}
+type options struct {
+	campaign.Options
+	Strategy hunt.Strategy
 }
 
-func run(ctx context.Context, t *testing.T, o hunt.Options) ([]huntfolder.Run, []huntfolder.Failure, error) {
+func optionsWith(folder *huntfolder.Folder, runner trial.Runner) options {
+	sys := (*system.System)(nil).OrDefault()
+	shared := findings.Options{
+		Folder: folder, Parallel: 1, Trials: trial.New(runner, sys),
+		Report: func(string, string) (string, error) { return "", nil }, Found: func(huntfolder.Failure) {},
+	}
+	return options{Options: campaign.Options{Options: shared, Drawer: draw.Drawer{System: sys}, For: time.Hour}}
+}
+
+func run(ctx context.Context, t *testing.T, o options) ([]huntfolder.Run, []huntfolder.Failure, error) {
 	t.Helper()
-	h, err := hunt.New(o)
+	c, err := campaign.New(o.Options)
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, huntErr := h.Run(ctx)
+	h, err := hunt.New(c, o.Strategy, checklist.Options{Listed: func(campaign.Listed) {}, Suspected: func(int, string) {}, Judged: func([]listed.Result) {}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, huntErr := h.Do(ctx)
 	runs, runsErr := o.Folder.Runs()
 	failures, err := o.Folder.Failures()
 	if err := errors.Join(runsErr, err); err != nil {
@@ -197,7 +211,7 @@ func TestHunt_AnInterruptedShrinkingIsContinued(t *testing.T) {
 
 func TestHunt_EndsIfTheSystemNeverStarts(t *testing.T) {
 	ctx, o := scripted(t, newFolder(t, 1, 1), slices.Repeat([][]check.Finding{failing("start", "no leader")}, 10)...)
-	if runs, failures, err := run(ctx, t, o); !errors.Is(err, hunt.ErrNoService) || len(runs) != 3 || len(failures) != 0 {
+	if runs, failures, err := run(ctx, t, o); !errors.Is(err, campaign.ErrNoService) || len(runs) != 3 || len(failures) != 0 {
 		t.Errorf("%v; runs %+v; failures %+v", err, runs, failures)
 	}
 }

@@ -23,3 +23,22 @@ func TestTroubledRound_OfAnInterruptedRunIsThatOfItsLastFault(t *testing.T) {
 		}
 	}
 }
+
+func TestRounds_AfterAFailureProveNothing(t *testing.T) {
+	p, err := plan.Parse("p.yaml", []byte(`name: p
+needs: tests
+timeline: [{kill: a, name: one}, {checkpoint: true}, {kill: b, name: two}, {checkpoint: true}, {kill: c, name: three}]
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for when, want := range map[int64][2]int{25: {1, 2}, 35: {2, 3}, 0: {0, 3}} {
+		result := runfolder.Result{
+			Verdict: check.Fail, Findings: []check.Finding{{Verdict: check.Allowed, When: 15}, {Verdict: check.Fail, When: when}},
+			Faults: []check.Fault{{Name: "one", From: 10}, {Name: "two", From: 20}, {Name: "three", From: 30}},
+		}
+		if got := [2]int{troubledRound(p, result), len(plan.Rounds(untilShown(p, result)))}; got != want {
+			t.Errorf("a failure at %d: the rounds that were survived, and those that are kept: %v", when, got)
+		}
+	}
+}

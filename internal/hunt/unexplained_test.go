@@ -13,8 +13,8 @@ import (
 
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 )

@@ -37,6 +37,9 @@ func bans() []ban {
 		{"judge", "cluster/action cluster/host driver network/route network/web", "it knows a run only from its folder"},
 		{"command/validate", "cluster/action cluster/host runner/testcmd", "it knows a run only from its folder"},
 		{"hunt", "cluster", "package trial runs its plans"},
+		{"checklist/...", "cluster", "package trial runs its plans"},
+		{"campaign", "cluster", "package trial runs its plans"},
+		{"campaign/findings", "cluster", "package trial runs its plans"},
 		{"report/view", "runner", "it shows a run, and starts none"},
 	}
 }
@@ -69,7 +72,7 @@ func objection(from, dir string) string {
 		return "that package is for programs outside the harness: call package builtin"
 	case from == "judge" && to == "driver/registry", within(from, "check") && to == "network/request": // for their names and records
 		return ""
-	case to == "runner" && slices.Contains([]string{"hunt", "command/validate"}, from):
+	case to == "runner" && withinAny(from, "hunt checklist campaign command/validate"):
 		return "it starts runs only through package trial"
 	}
 	for _, b := range bans() {
@@ -116,6 +119,7 @@ func TestWalls_LayersObject(t *testing.T) {
 		"judge": "internal/runner", "runner": "internal/judge", "check/set": "internal/instrument/tracer", "report/view": "pkg/raft",
 		"plan": "pkg/harness/system", "base/shell": "internal/instrument/skip", "check/txn": "internal/network/dns",
 		"runner/testcmd": "internal/judge", "launch": "internal/driver/released", "runner/app": "internal/runner/recording",
+		"checklist/survey": "internal/hunt", "campaign/huntfolder": "internal/checklist/survey", "checklist": "internal/runner",
 	} {
 		if objection(from, dir) == "" {
 			t.Errorf("%s may import %s", from, dir)

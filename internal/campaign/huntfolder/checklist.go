@@ -67,7 +67,7 @@ func (c *Checklist) Size() int { return len(c.Entries) - c.Count(listed.NotAppli
 func (c *Checklist) NotCovered(m Manifest) []blindspot.Spot {
 	all := blindspot.Union(c.Unseen, blindspot.OfSamples(c.Entries))
 	all.Add(blindspot.Rare, c.Rare...)
-	if why := m.Unavailable[check.FaultPower]; why != "" && m.OnlyList && !slices.Contains(m.Without, check.FaultPower) {
+	if why := m.Unavailable[check.FaultPower]; why != "" && m.IsChecklist && !slices.Contains(m.Without, check.FaultPower) {
 		all.Add(blindspot.NoPower, why)
 	}
 	return all.Spots()
@@ -132,13 +132,13 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 		c = &Checklist{}
 	}
 	for _, e := range c.Entries {
-		if e.InDoubt && !m.OnlyList {
+		if e.InDoubt && !m.IsChecklist {
 			all = append(all, fmt.Sprintf("an unconfirmed failure recurs after %s: %s", e.Fault, e.Text))
 		}
 	}
 	untried, unjudged := c.Count(listed.Untried), c.Count(listed.Unjudged)
 	switch {
-	case !m.OnlyList:
+	case !m.IsChecklist:
 	case s.Checklist == nil && len(s.Unknowns) > 0:
 		all = append(all, "no run has shown what the system does: "+s.Unknowns[0].Text())
 	case s.Checklist == nil:
@@ -148,7 +148,7 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 	case untried > 0:
 		all = append(all, fmt.Sprintf("%d of %s %s not yet tried", untried, plural.Count(c.Size(), "fault"), plural.Agree(untried, "is", "are")))
 	}
-	if m.OnlyList && unjudged > 0 {
+	if m.IsChecklist && unjudged > 0 {
 		all = append(all, fmt.Sprintf("%d of %s could not be made or judged", unjudged, plural.Count(c.Size(), "fault")))
 	}
 	return all

@@ -47,7 +47,7 @@ func TestDoubtsOfList_SayWhyItIsEmpty(t *testing.T) {
 		"anything to act on":     {entries: []listed.Result{{Standing: listed.NotApplicable}}},
 	} {
 		s := Summary{Checklist: &Checklist{Entries: c.entries}}
-		got := s.doubtsOfList(Manifest{OnlyList: true, Shards: 1, Without: c.without})
+		got := s.doubtsOfList(Manifest{IsChecklist: true, Shards: 1, Without: c.without})
 		if len(got) != 1 || !strings.Contains(got[0], want) {
 			t.Errorf("%q lacks %q", got, want)
 		}

@@ -23,7 +23,7 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 	}
 	all = append(all, s.doubtsOfList(m)...)
 	switch {
-	case m.OnlyList: // its other runs were repeated
+	case m.IsChecklist: // its other runs were repeated
 	case s.Runs == 0:
 		all = append(all, "no run has ended")
 	case s.Unknown > 0 && (s.Passed == 0 || 2*s.Unknown > s.Runs):
@@ -45,10 +45,10 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 	if missing := s.MissingText(m); missing != "" {
 		all = append(all, missing)
 	}
-	if search := ending(m, searches, Unfinished); search != "" && !m.OnlyList {
+	if search := ending(m, searches, Unfinished); search != "" && !m.IsChecklist {
 		all = append(all, search+" is unfinished: it was interrupted or killed, or is still under way")
 	}
-	if search := ending(m, searches, CutShort); search != "" && !m.OnlyList {
+	if search := ending(m, searches, CutShort); search != "" && !m.IsChecklist {
 		all = append(all, "the deadline left less than half of "+search)
 	}
 	if len(m.Changed) > 0 {
@@ -62,7 +62,7 @@ func (s *Summary) notes(m Manifest, searches map[int]Search) (all []string) {
 	if search := ending(m, searches, Shortened); search != "" {
 		all = append(all, "the deadline shortened "+search)
 	}
-	if len(s.Idle) > 0 && !m.OnlyList {
+	if len(s.Idle) > 0 && !m.IsChecklist {
 		all = append(all, "these faults never had an effect, and so tested nothing: "+strings.Join(s.Idle, ", "))
 	}
 	if s.Uncounted > 0 {

@@ -109,7 +109,7 @@ func target(out string, like *Folder) (*Folder, error) {
 	m := like.Manifest
 	return &Folder{Dir: out, Manifest: Manifest{
 		Format: Format, System: m.System, Digest: m.Digest, Portable: m.Portable, Files: m.Files, Without: m.Without,
-		Seed: m.Seed, Shards: m.Shards, Started: m.Started, Scope: m.Scope, OnlyList: m.OnlyList,
+		Seed: m.Seed, Shards: m.Shards, Started: m.Started, Scope: m.Scope, IsChecklist: m.IsChecklist,
 	}}, nil
 }
 
@@ -142,7 +142,7 @@ func (u *union) add(f *Folder) error {
 	u.list = u.list.with(list)
 	u.folders = append(u.folders, f)
 	u.addManifest(f.Manifest)
-	if list != nil || !f.Manifest.OnlyList { // otherwise nobody knows the faults of that shard
+	if list != nil || !f.Manifest.IsChecklist { // otherwise nobody knows the faults of that shard
 		u.addShards(f.Manifest, runs)
 	}
 	renamed := map[string]Failure{}

@@ -29,7 +29,7 @@ type Manifest struct {
 	Changed  []string `json:"changed,omitempty"`  // the programs among them that changed while it ran
 	Without  []string `json:"without,omitempty"`  // the kinds of faults that the user has left out, in order
 
-	OnlyList bool `json:"only_list,omitempty"` // the hunt ends with its checklist
+	IsChecklist bool `json:"only_list,omitempty"` // no search follows the list
 
 	Scope string `json:"scope,omitempty"` // says what the runs check, if that is less than usual
 

@@ -27,7 +27,7 @@ func (m Manifest) Difference(n Manifest) string {
 	switch changed := m.Files.Differences(n.Files); {
 	case m.System != n.System:
 		return fmt.Sprintf("the systems are %q and %q", m.System, n.System)
-	case m.OnlyList != n.OnlyList:
+	case m.IsChecklist != n.IsChecklist:
 		return "one is a checklist, and the other a hunt"
 	case m.Digest != n.Digest && (m.Portable == "" || m.Portable != n.Portable):
 		return fmt.Sprintf("the file, flags or program of the system %q differ", m.System)

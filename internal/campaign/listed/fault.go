@@ -3,6 +3,7 @@ package listed
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/network/request"
@@ -177,4 +178,12 @@ type Result struct {
 	Attempts []Attempt `json:"attempts,omitempty"` // those that are judged; only a suite has them
 	// Skipped counts the further occurrences at which a masked fault was not repeated, because of a limit.
 	Skipped int `json:"skipped,omitempty"`
+}
+
+// Progress is how far a list has got.
+type Progress struct {
+	RunsEachTest  bool          // that is the last step before the faults are listed
+	Faults, Tried int           // the second never falls, until the list is closed
+	Suspects      int           // the faults of a failed round that are still to be tried one by one
+	Rest          time.Duration // about how long the others take
 }

@@ -103,7 +103,7 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 	}
 	first := all[0]
 	switch {
-	case len(special) > 0 && d.o.OnlyList && !d.o.First && len(d.copies) > 0:
+	case len(special) > 0 && !d.o.MayStayOpen && !d.o.First && len(d.copies) > 0:
 		first = special[len(special)-1]
 	case !first.needsNewSystem() && !d.isWorthAStart(all, terms):
 		return nil

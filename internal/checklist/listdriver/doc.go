@@ -4,13 +4,4 @@
 // A copy gets one fault after the other, and a checkpoint after each round of them. A fault has survived once its checkpoint has passed.
 // The wrong result of an attempt is confirmed once on a new copy. If a checkpoint fails or warns, its faults are halved until one does
 // so alone. That is the only search.
-//
-//	driver.go    the list and its counts
-//	task.go      the attempts of each item, and the item's outcome
-//	choose.go    which fault a copy gets next
-//	copy.go      feeds one running system
-//	round.go     concludes a round
-//	warnings.go  gives each warning its fault
-//	halving.go   the search
-//	findings.go  confirms and groups failures
 package listdriver

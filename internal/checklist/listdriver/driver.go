@@ -17,7 +17,7 @@ type Options struct {
 	Copies, BusyCopies int
 	TestsPerSuite      int           // so many single tests take as long as the suite
 	First              bool          // only the first finding matters
-	OnlyList           bool          // nothing follows the list
+	MayStayOpen        bool          // a verdict does not wait for the end of the list, so what is unconfirmed by then counts as a doubt
 	HalveFor           time.Duration // for how long a round may still be halved once the time is over; 0: none is ever halved
 
 	IsKnown func(trial.Symptom) bool
@@ -123,16 +123,9 @@ func (d *Driver) update() {
 	}
 }
 
-// Progress is how far a list has got.
-type Progress struct {
-	Faults, Tried int // the second never falls, until the driver is closed
-	Suspects      int
-	Rest          time.Duration // about how long one copy would need for what is left
-}
-
-// Progress returns the present one.
-func (d *Driver) Progress(timing Timing) Progress {
-	p := Progress{Faults: len(d.entries)}
+// Progress returns the present one, with the time that one copy would need.
+func (d *Driver) Progress(timing Timing) listed.Progress {
+	p := listed.Progress{Faults: len(d.entries)}
 	for _, e := range d.entries {
 		e.wasTried = e.wasTried || !e.isOpen() || !slices.ContainsFunc(e.tasks, (*task).isToBeMade)
 		if e.wasTried {
@@ -170,7 +163,7 @@ func (d *Driver) Close() error {
 	for _, e := range d.entries {
 		e.wasTried = false
 		o := e.outcomeSoFar()
-		isWorthKeeping := o.IsPartial || o.InDoubt || (o.Standing != listed.Untried && !d.o.OnlyList) // a hunt passes without the other sites
+		isWorthKeeping := o.IsPartial || o.InDoubt || (o.Standing != listed.Untried && d.o.MayStayOpen) // a hunt passes without the other sites
 		if e.isOpen() && isWorthKeeping {
 			e.set(o)
 			e.IsPartial = true

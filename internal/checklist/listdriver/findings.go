@@ -86,7 +86,7 @@ func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
 	t.release()
 	t.wrong = &symptom
 	isAwaited = isAwaited || slices.ContainsFunc(slices.Collect(d.openTasks()), t.isTwinOf)
-	t.isDoubted = !d.o.OnlyList && !d.o.IsKnown(symptom)
+	t.isDoubted = d.o.MayStayOpen && !d.o.IsKnown(symptom)
 	d.parts++
 	t.part = d.parts
 	if found := d.findingOf(symptom); found != nil {

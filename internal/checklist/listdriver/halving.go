@@ -180,7 +180,7 @@ func (d *Driver) closeUnexplained(s *search, isCutShort bool) (err error) {
 			doubt.Repeats = 1
 			doubt.Recurred = 1
 			doubts = append(doubts, doubt)
-		case isCutShort && !d.o.OnlyList: // a list says so itself, and can be continued
+		case isCutShort && d.o.MayStayOpen: // a list says so itself, and can be continued
 			doubts = append(doubts, doubt)
 		case len(d.news(s.symptoms)) > 0 && len(s.tasks) > 1:
 			text := phrase.Cut(f.Summary, longestText-2*len(remark)) + remark

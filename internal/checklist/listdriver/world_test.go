@@ -65,7 +65,7 @@ type run struct {
 
 func optionsOf(t testing.TB, faults ...string) Options {
 	return Options{
-		Drawer: checklisttest.Drawer(t, faults...), Copies: 2, BusyCopies: 2, OnlyList: true, HalveFor: time.Hour,
+		Drawer: checklisttest.Drawer(t, faults...), Copies: 2, BusyCopies: 2, HalveFor: time.Hour,
 		IsKnown: func(trial.Symptom) bool { return false }, Suspected: func(int, string) {}, Judged: func([]listed.Result) {},
 	}
 }

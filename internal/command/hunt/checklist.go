@@ -12,7 +12,7 @@ import (
 // Checklist returns the command "harness checklist" before its flags are read.
 func Checklist() *Command {
 	// The seed only names the folder, and gives the test commands theirs. All shards have the same.
-	f := &Command{OnlyList: true, ShrinkFor: 5 * time.Minute, Strategy: DefaultStrategy, On: "local"}
+	f := &Command{isChecklist: true, ShrinkFor: 5 * time.Minute, Strategy: DefaultStrategy, On: "local"}
 	f.Seed = 1
 	f.Control = true
 	return f
@@ -22,7 +22,7 @@ func Checklist() *Command {
 func (f *Command) checkList(d draw.Drawer, name string) error {
 	other := fmt.Sprintf("%s hunt %s", shell.Program(), name)
 	switch sys := d.System; {
-	case !f.OnlyList || d.HasRounds():
+	case !f.isChecklist || d.HasRounds():
 		return nil
 	case !sys.Has(system.Services):
 		return shell.Usage("a checklist needs a compose file, or a system file with `roles`, and the nodes of %s are all alike: use %s", sys.Name, other)

@@ -10,7 +10,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/findings"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
 	"whitewater/internal/launch"
@@ -27,7 +29,7 @@ type Command struct {
 	First          bool
 	Strategy, On   string
 	Jobs           int
-	OnlyList       bool // the command is "harness checklist"
+	isChecklist    bool // the command is "harness checklist"
 
 	Flags  *pflag.FlagSet // the command line, which other commands repeat
 	Stdout io.Writer
@@ -42,15 +44,13 @@ const DefaultStrategy = string(hunt.Plain)
 const maxJobs = 10_000
 
 // options checks the flags, and returns the options that follow from them alone.
-func (f *Command) options() (hunt.Options, error) {
-	o := hunt.Options{For: f.For, ShrinkFor: f.ShrinkFor, First: f.First, Control: f.Control, Parallel: f.Parallel, Strategy: hunt.Strategy(f.Strategy)}
-	o.OnlyList = f.OnlyList
+func (f *Command) options() (campaign.Options, error) {
+	o := campaign.Options{For: f.For, Options: findings.Options{ShrinkFor: f.ShrinkFor, First: f.First, Control: f.Control, Parallel: f.Parallel}}
 	var err error
 	if o.Drawer.Without, err = draw.Choose(f.Faults); err != nil {
 		return o, shell.Usage("--faults: %w", err)
 	}
 	o.Drawer.Asked = draw.Asked(f.Faults)
-	o.Named = draw.Named(f.Faults)
 	if o.Stop, err = f.readDeadline(); err != nil {
 		return o, err
 	}
@@ -66,7 +66,7 @@ func (f *Command) options() (hunt.Options, error) {
 		return o, shell.Usage("--for must be above 0, such as 10m, and --shrink-for not below 0")
 	case f.Parallel < 1:
 		return o, shell.Usage("--parallel %d: must be at least 1", f.Parallel)
-	case !slices.Contains([]hunt.Strategy{hunt.Plain, hunt.Fixed}, o.Strategy):
+	case !slices.Contains([]hunt.Strategy{hunt.Plain, hunt.Fixed}, hunt.Strategy(f.Strategy)):
 		return o, shell.Usage("--strategy %s: choose from plain, fixed", f.Strategy)
 	case f.On != "local" && f.On != "slurm":
 		return o, shell.Usage("--on %s: choose from local, slurm; other engines run --shard i/n", f.On)
@@ -90,7 +90,7 @@ func (f *Command) share() (shard, shards int, err error) {
 // words returns the arguments with which the hunt was called, with its seed and without some flags.
 func (f *Command) words(without ...string) []string {
 	given := shell.Flags(f.Flags, append([]string{"seed"}, without...)...)
-	if f.OnlyList {
+	if f.isChecklist {
 		return slices.Concat([]string{"checklist"}, f.Flags.Args(), given)
 	}
 	return slices.Concat([]string{"hunt"}, f.Flags.Args(), []string{fmt.Sprint("--seed=", f.Seed)}, given)

@@ -110,7 +110,7 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 		return nil, err
 	}
 	m.Started, m.Without = time.Now(), d.Without
-	m.OnlyList = f.OnlyList
+	m.IsChecklist = f.isChecklist
 	if d.System.Has(system.NoLoad) {
 		m.Scope = system.OnlyHealth
 	}

@@ -35,15 +35,15 @@ func (f *Command) readDeadline() (stop time.Time, err error) {
 }
 
 // inTime runs the hunt. If cancelled runs do not end before the deadline, it gives them up. They end with the harness.
-func (f *Command) inTime(ctx context.Context, h *hunt.Hunt, stop time.Time) (huntfolder.End, error) {
+func (f *Command) inTime(ctx context.Context, h job, stop time.Time) (huntfolder.End, error) {
 	if stop.IsZero() {
-		return h.Run(ctx)
+		return h.Do(ctx)
 	}
 	var end huntfolder.End
 	done := make(chan error, 1)
 	go func() {
 		var err error
-		end, err = h.Run(ctx)
+		end, err = h.Do(ctx)
 		done <- err
 	}()
 	select {

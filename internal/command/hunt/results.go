@@ -5,8 +5,8 @@ import (
 	"io"
 
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/check"
-	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/terminal"
 )

@@ -11,15 +11,17 @@ import (
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/capacity"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
+	"whitewater/internal/checklist"
 	"whitewater/internal/cluster"
 	"whitewater/internal/command/doctor"
 	"whitewater/internal/hunt"
-	"whitewater/internal/hunt/huntpage"
 	"whitewater/internal/launch"
 	"whitewater/internal/system"
 )
@@ -47,7 +49,7 @@ func (f *Command) Run(ctx context.Context, args []string) (verdict check.Verdict
 }
 
 // hunt takes the system, and in "name" the words that stand for it in a command.
-func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, name string) (_ check.Verdict, err error) {
+func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.System, name string) (_ check.Verdict, err error) {
 	if f.On == "slurm" { // the machines and the programs are those of the tasks
 		if err := f.Apply(sys); err != nil {
 			return "", err
@@ -98,31 +100,43 @@ func (f *Command) hunt(ctx context.Context, o hunt.Options, sys *system.System, 
 	return f.follow(ctx, name, o)
 }
 
+// job is a checklist or a hunt.
+type job interface {
+	Do(context.Context) (huntfolder.End, error)
+	Progress() campaign.Progress
+}
+
+func (f *Command) prepare(o campaign.Options, line *huntpage.Line) (job, error) {
+	o.Found = line.Found
+	o.NotStarted = line.NotStarted
+	c, err := campaign.New(o)
+	if err != nil {
+		return nil, err
+	}
+	list := checklist.Options{Named: draw.Named(f.Faults), Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged}
+	if f.isChecklist {
+		return checklist.Open(c, list)
+	}
+	return hunt.New(c, hunt.Strategy(f.Strategy), list)
+}
+
 // follow runs the hunt under a live line, and reports its end.
-func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (check.Verdict, error) {
+func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (check.Verdict, error) {
 	out := f.Stdout
-	if f.OnlyList {
+	if f.isChecklist {
 		fmt.Fprintf(out, "checklist of %s: %s\n", o.Folder.Manifest.System, f.Dir)
 	} else {
 		fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
 	}
-	line := huntpage.NewLine(out, launch.StyleOf(out))
-	o.Found = line.Found
-	o.NotStarted = line.NotStarted
-	o.Listed = line.Listed
-	o.Suspected = line.Suspected
-	o.Judged = line.JudgedInHunt
-	if f.OnlyList {
-		o.Judged = line.Judged
-	}
-	h, err := hunt.New(o)
+	line := huntpage.NewLine(out, launch.StyleOf(out), f.isChecklist)
+	h, err := f.prepare(o, line)
 	if err != nil {
 		return "", err
 	}
-	if p := h.Progress(); p.Listed > 0 && f.OnlyList {
-		fmt.Fprintf(out, "continuing the list in that folder: %d of %s %s left\n",
-			p.ListedLeft, plural.Count(p.Listed, "fault"), plural.Agree(p.ListedLeft, "is", "are"))
-	} else if p.Runs > 0 && !f.OnlyList {
+	if p := h.Progress(); p.List.Faults > 0 && f.isChecklist {
+		left := p.List.Faults - p.List.Tried
+		fmt.Fprintf(out, "continuing the list in that folder: %d of %s %s left\n", left, plural.Count(p.List.Faults, "fault"), plural.Agree(left, "is", "are"))
+	} else if p.Runs > 0 && !f.isChecklist {
 		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
 	}
 	stop := line.Follow(h.Progress)
@@ -134,7 +148,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	if launch.IsUnfit(err) {
 		return "", shell.Usage("%w", err)
 	}
-	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, hunt.ErrNoService) {
+	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, campaign.ErrNoService) {
 		if o.Drawer.System.Traits().Generated {
 			return "", shell.Usage("%w: correct the program, or choose another --workload", err)
 		}
@@ -146,7 +160,7 @@ func (f *Command) follow(ctx context.Context, name string, o hunt.Options) (chec
 	if err != nil || ctx.Err() != nil {
 		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again())
 		verdict = cutShort(verdict)
-	} else if f.OnlyList && verdict == check.Unknown && h.Progress().ListedLeft > 0 {
+	} else if list := h.Progress().List; f.isChecklist && verdict == check.Unknown && list.Tried < list.Faults {
 		fmt.Fprintf(out, "to continue: %s\n", f.again())
 	}
 	return verdict, cmp.Or(err, concludeErr)

@@ -1,0 +1,52 @@
+package findings
+
+import (
+	"slices"
+
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/check"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/trial"
+	"whitewater/internal/trial/known"
+)
+
+// Knows reports whether the user has accepted a symptom, which must have its sightings.
+func (k *Keeper) Knows(s trial.Symptom) bool {
+	return huntfolder.Patterns(k.o.Known).Match(s.Cause, s.Broad, s.Former, s.Summary) || k.accepted.Covers(s.Sightings)
+}
+
+func (k *Keeper) isKnown(f huntfolder.Failure) bool {
+	return huntfolder.Patterns(k.o.Known).Lists(f) || k.accepted.Covers(f.Sightings)
+}
+
+// FailuresIn returns the symptoms of a run with their sightings.
+func (k *Keeper) FailuresIn(result runfolder.Result) (all []trial.Symptom) {
+	for _, s := range trial.Symptoms(result.Findings) {
+		s = s.After(k.system, result.Faults)
+		s.Summary = k.accepted.Headline(s.Summary, s.Sightings)
+		all = append(all, s)
+	}
+	return all
+}
+
+// DoubtsIn is like FailuresIn for the failures that have an excuse.
+func (k *Keeper) DoubtsIn(result runfolder.Result) (all []trial.Symptom) {
+	for _, f := range result.Findings {
+		if f.Verdict == check.Unknown && f.Excuse != "" {
+			all = append(all, trial.SymptomOf(f).After(k.system, result.Faults))
+		}
+	}
+	return all
+}
+
+// narrowSightings keeps only the faults that the shrinking has left, so that the proposed entry names one that is to blame.
+func (k *Keeper) narrowSightings(f *huntfolder.Failure, left []check.Fault) {
+	names := known.FaultNames(k.system, left, 0)
+	f.Sightings = slices.Clone(f.Sightings)
+	for i, s := range f.Sightings {
+		needed := slices.DeleteFunc(slices.Clone(s.Faults), func(name string) bool { return !slices.Contains(names, name) })
+		if len(needed) > 0 {
+			f.Sightings[i].Faults = needed
+		}
+	}
+}

@@ -1,0 +1,104 @@
+package huntpage
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/network/request"
+)
+
+// maxRequests limits the rows of the table of requests.
+const maxRequests = 300
+
+// standing is what a hunt knows about an action at a request.
+type standing int
+
+const (
+	inapplicable standing = iota
+	untried
+	undecided
+	survived
+	failed
+)
+
+func standingOf(a huntfolder.Attempts) standing {
+	switch {
+	case a.Failure != nil:
+		return failed
+	case a.Survived:
+		return survived
+	case a.Hit:
+		return undecided
+	}
+	return untried
+}
+
+func (s standing) Mark() string  { return [...]string{"", "○", "?", "✓", "✗"}[s] }
+func (s standing) Class() string { return [...]string{"none", "none", "unknown", "pass", "fail"}[s] }
+
+func (s standing) String() string {
+	return [...]string{"not applicable", "not yet tried", "undecided", "survived", "failed"}[s]
+}
+
+type requestRow struct {
+	request.Aim // without an action
+	Cells       []requestCell
+	failures    int
+	best        standing
+}
+
+type requestCell struct {
+	Standing standing
+	Link     string // to the report of a failure
+}
+
+// requestRows has a cell for each of request.Actions. Requests with failures come first, and then those that were tried.
+func (h *Hunt) requestRows(ofFirstStart bool) list[*requestRow] {
+	rows, actions := map[request.Aim]*requestRow{}, request.Actions()
+	for a, attempts := range h.Requests {
+		column := slices.Index(actions, a.Then)
+		isFolded := a.FirstStart && attempts.Failure == nil
+		if column < 0 || isFolded != ofFirstStart || h.Manifest.IsChecklist { // the first is from a later release
+			continue
+		}
+		if a.Then = ""; rows[a] == nil {
+			rows[a] = &requestRow{Aim: a, Cells: make([]requestCell, len(actions))}
+		}
+		cell := &rows[a].Cells[column]
+		cell.Standing = standingOf(attempts)
+		rows[a].best = max(rows[a].best, cell.Standing)
+		if f := attempts.Failure; f != nil {
+			_, cell.Link = h.locate(f.Cause, f.Best().Report)
+			rows[a].failures++
+		}
+	}
+	return cut(slices.SortedFunc(maps.Values(rows), func(a, b *requestRow) int {
+		return cmp.Or(b.failures-a.failures, cmp.Compare(min(b.best, undecided), min(a.best, undecided)), cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Name, b.Name), cmp.Compare(a.When(), b.When()))
+	}), maxRequests)
+}
+
+// When tells the rows of one request apart.
+func (r *requestRow) When() string {
+	switch {
+	case r.FirstStart:
+		return "in the first start"
+	case r.Resting:
+		return "idle for long after it"
+	case r.Empty:
+		return "finds nothing"
+	}
+	return ""
+}
+
+// requestCounts says in one line how far the actions at requests have been tried.
+func (h *Hunt) requestCounts() string {
+	var counts [failed + 1]int
+	for _, a := range h.Requests {
+		counts[standingOf(a)]++
+	}
+	return fmt.Sprintf("%s at requests: %s survived, %s failed, %s undecided, %s not yet tried", count(len(h.Requests), "possible fault"),
+		digits(counts[survived]), digits(counts[failed]), digits(counts[undecided]), digits(counts[untried]))
+}

@@ -1,0 +1,191 @@
+package campaign
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/novelty"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/fault"
+	"whitewater/internal/plan/stage"
+	"whitewater/internal/runfolder"
+)
+
+const (
+	maxSeen = 20_000 // states, kinds of lines and points together
+	// Only a line that a run prints a few times marks an event. These limit how often, and how many such lines plans can wait for.
+	maxPrinted, maxLines = 30, 500
+)
+
+// Knowledge is what the runs of a folder have reached.
+type Knowledge struct {
+	seen   map[string]bool
+	points []stage.Point
+	lines  []string
+
+	completed []string // the services that have done so in the last run
+
+	functions functions
+	requests  requests
+	plans     int           // that were drawn, and further rounds
+	SuiteTime time.Duration // the longest of one pass without faults
+
+	effects  map[string]bool // see draw.Known
+	declared map[string]bool // the keys of properties
+}
+
+func newKnowledge() *Knowledge {
+	return &Knowledge{functions: newFunctions(), requests: newRequests(), seen: map[string]bool{}, declared: map[string]bool{}, effects: map[string]bool{}}
+}
+
+// reached is what one run has shown.
+type reached struct {
+	huntfolder.Reached
+	printed   map[string]int // how often, by kind of line
+	functions *runfolder.Functions
+	services  map[string]runfolder.Service
+	requests  request.Summary
+	passed    map[runfolder.Point]int
+	suiteTime time.Duration // of its last run before the faults
+}
+
+// requestsIn reads what faults at requests need. A run has that after each round.
+func requestsIn(folder *runfolder.Folder, commands runfolder.Commands) (r reached, err error) {
+	var requestsErr, servicesErr error
+	r.requests, requestsErr = folder.RequestTotals()
+	r.services, servicesErr = folder.Services()
+	for _, x := range commands.Executions {
+		if x.Suite && x.Kind == runfolder.First && x.Outcome == runfolder.Succeeded {
+			r.suiteTime = time.Duration(x.To - x.From)
+		}
+	}
+	return r, errors.Join(requestsErr, servicesErr)
+}
+
+func reachedIn(dir string) (r reached, err error) {
+	folder, err := runfolder.Open(dir)
+	if err != nil {
+		return r, err
+	}
+	commands, commandsErr := folder.Commands()
+	r, requestsErr := requestsIn(folder, commands)
+	points, pointsErr := folder.Points()
+	for p := range points {
+		r.Points = append(r.Points, p.String())
+	}
+	slices.Sort(r.Points)
+	r.passed = points
+	r.States, err = folder.States()
+	var linesErr, functionsErr error
+	r.functions, functionsErr = folder.Functions()
+	r.printed, linesErr = novelty.Lines(folder)
+	r.Lines = slices.Sorted(maps.Keys(r.printed))
+	return r, errors.Join(pointsErr, err, linesErr, functionsErr, requestsErr, commandsErr)
+}
+
+// learn adds what a run has reached, and returns the part that is new.
+func (k *Knowledge) learn(r reached) huntfolder.Reached {
+	fresh := huntfolder.Reached{States: k.unseen("state", r.States), Lines: k.unseen("line", r.Lines), Points: k.unseen("point", r.Points)}
+	for _, text := range fresh.Points {
+		if p, err := runfolder.ParsePoint(text); err == nil { // a record that was edited may have others
+			k.points = append(k.points, stage.Point{Point: p})
+		}
+	}
+	for i, p := range k.points {
+		if len(r.passed) > 0 {
+			k.points[i].Note(r.passed[p.Point])
+		}
+	}
+	k.learnServices(r.services)
+	for _, kind := range fresh.Lines {
+		if r.printed[kind] <= maxPrinted && len(k.lines) < maxLines {
+			k.lines = append(k.lines, phrase.Pattern(kind))
+		}
+	}
+	return fresh
+}
+
+func (k *Knowledge) learnServices(all map[string]runfolder.Service) {
+	k.completed = nil
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		if all[name].Completed {
+			k.completed = append(k.completed, name)
+		}
+		for i, p := range k.points {
+			if _, passed := slices.BinarySearch(all[name].Points, p.String()); passed && !slices.Contains(p.Services, name) {
+				k.points[i].Services = append(p.Services, name)
+			}
+		}
+	}
+}
+
+func (k *Knowledge) noteEffects(run huntfolder.Run) {
+	for _, kind := range run.Begun {
+		k.effects[kind] = k.effects[kind] || run.Faults[kind] > 0
+	}
+}
+
+func (k *Knowledge) unseen(sort string, all []string) (fresh []string) {
+	for _, text := range all {
+		if key := sort + " " + text; !k.seen[key] && len(k.seen) < maxSeen {
+			k.seen[key], fresh = true, append(fresh, text)
+		}
+	}
+	return fresh
+}
+
+// recall learns from the record of an earlier run.
+func (k *Knowledge) recall(run huntfolder.Run) {
+	k.learn(reached{Reached: run.New})
+	k.requests.learn(run.NewAims)
+	k.requests.hit(run.Struck)
+	if run.Functions != nil {
+		k.functions.coverage.Add(run.Functions.New)
+	}
+	for _, p := range run.Declared {
+		k.declared[p.Key] = true
+	}
+	for _, point := range run.Hit {
+		k.tried(point)
+	}
+}
+
+// Aimed counts the points and the requests at which a plan aims.
+func (k *Knowledge) Aimed(p *plan.Plan) {
+	k.plans++
+	plan.Walk(p.Timeline, func(st *plan.Step) {
+		switch f := st.Action.(type) {
+		case *fault.Failpoint:
+			k.tried(f.Point().String())
+		case *fault.Requests:
+			k.requests.planned(f)
+		case *fault.Request:
+			k.requests.outlasted(f.Aim())
+		}
+	})
+}
+
+func (k *Knowledge) tried(point string) {
+	k.functions.tried[point]++
+	if i := slices.IndexFunc(k.points, func(p stage.Point) bool { return p.String() == point }); i >= 0 {
+		k.points[i].Tried++
+	}
+}
+
+// Timeouts returns the longest time after which each service has given up a request.
+func (k *Knowledge) Timeouts() map[string]time.Duration { return k.requests.timeouts }
+
+// Known returns what the next plan may rely on.
+func (k *Knowledge) Known() draw.Known {
+	return draw.Known{
+		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
+		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
+		Number: k.plans + 1, Aims: k.requests.aims, Timeouts: k.requests.timeouts, SuiteTime: k.SuiteTime,
+	}
+}

@@ -1,0 +1,111 @@
+package checklist
+
+import (
+	"slices"
+
+	"whitewater/internal/campaign/blindspot"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/checklist/listdriver"
+	"whitewater/internal/checklist/survey"
+	"whitewater/internal/evidence/suite"
+	"whitewater/internal/plan"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
+)
+
+// draft is a list while its surveys are made. Each template of the test commands needs its own. The first template comes last, and its
+// run goes on with the faults.
+type draft struct {
+	templates []string // that still need theirs, without the first
+	traffic   *blindspot.Traffic
+
+	faults []listed.Fault
+	rare   []string
+	unseen blindspot.Set
+}
+
+func newDraft(sys *system.System, templates []string) draft {
+	d := draft{traffic: blindspot.NewTraffic(servicesOf(sys)), unseen: blindspot.Set{}}
+	if len(templates) > 1 {
+		d.templates = templates[1:]
+		d.unseen.Add(blindspot.SharedFaults, d.templates...)
+	}
+	return d
+}
+
+// template returns that of the next survey: see [listed.Fault].
+func (d *draft) template() string {
+	if len(d.templates) == 0 {
+		return ""
+	}
+	return d.templates[len(d.templates)-1]
+}
+
+// add takes that survey, and reports whether it was the last. A fault of several templates belongs to the first of them.
+func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, source survey.Source) (isWhole bool, err error) {
+	items, rare := survey.List(source)
+	isListed := func(later listed.Fault) bool {
+		return slices.ContainsFunc(items, func(i listed.Fault) bool { return i.Name() == later.Name() })
+	}
+	rare = append(withoutRowsOf(d.faults, rare), withoutRowsOf(items, d.rare)...)
+	d.faults = append(listed.Under(d.template(), items), slices.DeleteFunc(d.faults, isListed)...)
+	d.rare = slices.Compact(slices.Sorted(slices.Values(rare)))
+	d.unseen = blindspot.Union(d.unseen, blindspot.OfTests(commands))
+	d.unseen.Add(blindspot.ChangingCall, source.Survey.ChangingCalls()...)
+	err = folder.EachRequest(d.traffic.Add)
+	if len(d.templates) > 0 {
+		d.templates = d.templates[:len(d.templates)-1]
+		return false, err
+	}
+	d.unseen = blindspot.Union(d.unseen, d.traffic.Set(source.Drawer.System.Roles, source.Completed))
+	return true, err
+}
+
+// withoutRowsOf drops the rare effects of one template that another has faults for.
+func withoutRowsOf(items []listed.Fault, rare []string) []string {
+	return slices.DeleteFunc(rare, func(name string) bool {
+		return slices.ContainsFunc(items, func(i listed.Fault) bool { return i.Kind == listed.LostReply && i.Place+": "+i.Subject == name })
+	})
+}
+
+// withEachTest returns the plan of a survey that goes on to run each test alone; nil if it does not. The caller holds the lock.
+func (r *listRun) withEachTest(source survey.Source) (*plan.Plan, error) {
+	l := r.list
+	isWorthIt := l.c.Knowledge.SuiteTime >= suite.ShortPass || source.Survey.IsTangled()
+	isPossible := r.surveyed == nil && l.draft.template() == "" && source.Survey.HasSites()
+	if !isPossible || !isWorthIt || l.isBrief {
+		return nil, nil
+	}
+	r.surveyed = &source
+	l.runsEachTest = true
+	grown := *r.Plan
+	grown.Timeline = slices.Concat(grown.Timeline, listdriver.EachTest())
+	return grown.Checked()
+}
+
+// endSurvey makes the list, unless another template needs its survey. The caller holds the lock.
+func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands, source survey.Source) (err error) {
+	l, selection := r.list, commands.Selection
+	if r.surveyed != nil {
+		source = *r.surveyed
+	}
+	if len(selection.Tests) > 0 {
+		source.Reach, err = survey.NewReach(servicesOf(l.c.Drawer.System), selection.Tests, folder.EachRequest)
+		if err != nil {
+			return err
+		}
+		source.Reach.Untangle(source.Survey)
+		l.stored.OneTest = source.Reach.TestTime()
+		for _, t := range selection.Tests {
+			l.stored.Tests = append(l.stored.Tests, t.Name)
+		}
+		l.c.Trials.KnowTests(l.stored.Tests)
+	}
+	isWhole, err := l.draft.add(folder, commands, source)
+	r.isSpent = selection.IsSpoiled || !isWhole
+	if err != nil || !isWhole {
+		l.surveys = 0
+		return err
+	}
+	return l.makeList(selection)
+}

@@ -1,0 +1,241 @@
+package checklist
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"hash/fnv"
+	"math"
+	"slices"
+	"time"
+
+	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/blindspot"
+	"whitewater/internal/campaign/findings"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/checklist/listdriver"
+	"whitewater/internal/evidence/steady"
+	"whitewater/internal/runfolder"
+	"whitewater/internal/system"
+	"whitewater/internal/trial"
+)
+
+// mostSurveys is how many runs may end before they have shown what the system does.
+const mostSurveys = 3
+
+// Options of a list. Each function is required.
+type Options struct {
+	Named []string // the kinds of faults that the user has asked for
+
+	Listed    func(campaign.Listed)            // the faults are listed
+	Suspected func(faults int, symptom string) // some are tried again, for a failure or a warning
+	Judged    func(row []listed.Result)        // all of one place and subject have their results
+}
+
+// List is a checklist while it is made and tried. It implements [campaign.Work], and the campaign's lock guards it.
+type List struct {
+	// CameOutEmpty means that this call has made the list, and that it has no fault.
+	CameOutEmpty bool
+
+	c       *campaign.Campaign
+	o       Options
+	seed    uint64               // of all runs, so that they choose the same test commands
+	isBrief bool                 // see OpenBrief
+	driver  *listdriver.Driver   // nil until a run has shown the requests
+	stored  huntfolder.Checklist // without its entries, and with the time of the calls before this one
+
+	isSurveyed   bool // such a run is under way
+	runsEachTest bool // that run has reached its last step
+	surveys      int
+	draft        draft
+}
+
+// Open returns the list of a folder, or begins one. Each call gets the campaign's whole time.
+func Open(c *campaign.Campaign, o Options) (*List, error) {
+	c.For += c.Elapsed()
+	c.Findings.WantsFault = true
+	l := &List{c: c, o: o, draft: newDraft(c.Drawer.System, c.Drawer.Templates)}
+	return l, l.recall()
+}
+
+// OpenBrief is Open for a list that leaves time to a search. It has no further templates and no unasked faults, and runs no test alone.
+// The verdict does not wait for its end, so what is unconfirmed by then is recorded as a doubt.
+func OpenBrief(c *campaign.Campaign, o Options) (*List, error) {
+	o.Named = nil // the search has all kinds
+	l := &List{c: c, o: o, draft: newDraft(c.Drawer.System, nil), isBrief: true}
+	return l, l.recall()
+}
+
+// recall takes over from an earlier call, if there was one.
+func (l *List) recall() error {
+	l.seed = findings.SeedOf(l.c.Folder.Manifest.Seed, 1)
+	l.c.Findings.IsProven = l.proves
+	earlier, err := l.c.Folder.Checklist()
+	if earlier == nil || err != nil {
+		return err
+	}
+	l.stored = *earlier
+	l.driver = l.newDriver(earlier.Entries)
+	l.c.Knowledge.SuiteTime = findings.Seconds(earlier.Pass)
+	study, err := l.c.Folder.Calibration()
+	l.c.Trials.Recall(study)
+	l.c.Trials.KnowTests(earlier.Tests)
+	return err
+}
+
+// newDriver takes a suite to keep one processor busy, unless the user has chosen the number of runs. Load scripts mostly wait.
+func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
+	c := l.c
+	o := listdriver.Options{
+		Drawer: c.Drawer, Copies: c.Parallel, BusyCopies: c.Parallel, First: c.First, MayStayOpen: l.isBrief, HalveFor: c.ShrinkFor,
+		IsKnown: c.Findings.Knows, Suspected: l.o.Suspected, Judged: l.o.Judged,
+	}
+	if one := l.stored.OneTest; one > 0 {
+		o.TestsPerSuite = int(findings.Seconds(l.stored.Pass) / one)
+	}
+	if c.Idle != nil {
+		o.Copies = math.MaxInt // a suspect gets a further run
+		o.BusyCopies = campaign.MostTimesParallel * c.Parallel
+		if system.HasSuite(c.Drawer.System) {
+			o.BusyCopies = max(1, c.Parallel/2)
+		}
+	}
+	return listdriver.New(o, earlier)
+}
+
+// Do tries the faults: see [campaign.Campaign.Do].
+func (l *List) Do(ctx context.Context) (huntfolder.End, error) { return l.c.Do(ctx, l) }
+
+func (l *List) IsOver() bool {
+	switch {
+	case l.c.Findings.IsMoot:
+		return true
+	case l.driver == nil:
+		return l.surveys >= mostSurveys && !l.isSurveyed
+	}
+	return l.driver.IsDone()
+}
+
+func (l *List) HasRun() bool {
+	switch {
+	case l.IsOver():
+		return false
+	case l.driver == nil:
+		return !l.isSurveyed
+	}
+	return l.driver.HasWork(l.terms())
+}
+
+func (l *List) HasSuspect() bool { return l.driver != nil && l.driver.HasSuspect(l.terms()) }
+
+// NeedsOvertime reports whether something has failed, and there is still time to find the fault that is to blame.
+func (l *List) NeedsOvertime() bool {
+	return l.driver != nil && !l.c.Findings.IsMoot && l.driver.IsSearching()
+}
+
+// Close counts the failed rounds for which no time is left as failures of their own, and saves the list.
+func (l *List) Close() error {
+	if l.driver == nil {
+		return nil
+	}
+	return errors.Join(l.driver.Close(), l.save())
+}
+
+// terms returns those of a run that begins now.
+func (l *List) terms() listdriver.Terms {
+	k := l.c.Knowledge
+	timing := listdriver.Timing{Suite: k.SuiteTime, OneTest: l.stored.OneTest, Starts: l.stored.Starts, Timeouts: k.Timeouts()}
+	return listdriver.Terms{Timing: timing, Start: l.stored.Start, IsLate: !l.c.HasTimeForRun()}
+}
+
+// makeList lists the faults of the draft.
+func (l *List) makeList(selection runfolder.Selection) error {
+	var own []listed.Fault
+	for _, f := range l.draft.faults {
+		if l.isOwn(f) {
+			own = append(own, f)
+		} else {
+			l.stored.OfOthers = append(l.stored.OfOthers, f.Name())
+		}
+	}
+	suite := l.c.Knowledge.SuiteTime
+	l.stored.Pass = suite.Seconds()
+	l.stored.Rare = l.draft.rare
+	l.stored.Unseen = blindspot.Union(l.draft.unseen, blindspot.OfFaults(l.o.Named, l.draft.faults))
+	l.draft = draft{}
+	l.driver = l.newDriver(nil)
+	l.driver.Add(own...)
+	l.CameOutEmpty = len(own) == 0
+	if len(own) > 0 {
+		list := l.stored
+		list.Entries = l.driver.Entries()
+		spots := list.NotCovered(l.c.Folder.Manifest)
+		l.o.Listed(campaign.Listed{Faults: len(own), Start: l.stored.Start, Suite: suite, Length: l.progress().Rest, NotCovered: spots, Selection: selection})
+	}
+	return l.save()
+}
+
+// isOwn reports whether a fault belongs to this shard.
+func (l *List) isOwn(i listed.Fault) bool {
+	m := l.c.Folder.Manifest
+	hash := fnv.New32a()
+	hash.Write([]byte(i.Name()))
+	return int(hash.Sum32()%uint32(m.Shards)) == m.Shard-1
+}
+
+// learnStarts takes the times of the services' starts from a run.
+func (l *List) learnStarts(record steady.Record, whole time.Duration) {
+	if l.stored.Starts == nil {
+		l.stored.Starts = map[string]time.Duration{}
+	}
+	for name, s := range record.Services {
+		l.stored.Starts[name] = min(cmp.Or(l.stored.Starts[name], s.Start), s.Start)
+	}
+	l.stored.Start = min(cmp.Or(l.stored.Start, whole), whole)
+}
+
+// save also saves what calibration has shown, for the next call.
+func (l *List) save() error {
+	list := l.stored
+	list.Entries = l.driver.Entries()
+	list.Seconds += time.Since(l.c.Began).Seconds()
+	if known := l.c.Trials.Calibration(); known != nil {
+		if err := l.c.Folder.SaveCalibration(known.Study); err != nil {
+			return err
+		}
+	}
+	return l.c.Folder.SaveChecklist(list)
+}
+
+// proves reports whether the list itself shows that a failure needs its fault, and no instrument.
+func (l *List) proves(f huntfolder.Failure) bool {
+	if f.Item == "" || l.driver == nil {
+		return f.Item != ""
+	}
+	entries := l.driver.Entries()
+	isOfAttempt := f.Broad == trial.BroadOfSuite(runfolder.ParallelDriver) // the suite has passed in between
+	hasSurvived := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Standing == listed.Survived })
+	isInstrumented := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Kind.HasInstrument() && e.Name() == f.Item })
+	return isOfAttempt || (hasSurvived && !isInstrumented)
+}
+
+// Progress returns that of the campaign with that of the list. Any goroutine may call it.
+func (l *List) Progress() campaign.Progress {
+	p := l.c.Progress()
+	l.c.Lock()
+	defer l.c.Unlock()
+	p.List = l.progress()
+	return p
+}
+
+func (l *List) progress() listed.Progress {
+	if l.driver == nil {
+		return listed.Progress{RunsEachTest: l.runsEachTest}
+	}
+	timing := l.terms().Timing
+	timing.Suite = findings.Seconds(l.stored.Pass) // as on a processor of its own
+	p := l.driver.Progress(timing)
+	p.Rest /= time.Duration(max(1, l.c.Parallel/2))
+	return p
+}

@@ -72,6 +72,12 @@ func (o Options) progressInterval() time.Duration {
 // round trips.
 func (o Options) maxStall() time.Duration { return 4 * o.RPCTimeout }
 
+// maxIdleContact returns for how long after its last byte a request stands in for heartbeats. It is shorter than maxStall: a late repetition
+// of the request costs little, but a link that has stopped for good must not delay the election.
+func (o Options) maxIdleContact() time.Duration {
+	return protocol.Options{ElectionTimeout: o.Timing.ElectionTimeout}.WithDefaults().ElectionTimeout
+}
+
 // arriving starts to report a slow request to its sender. It returns false if this node has no use for the request, or it is stuck.
 func (t *Transport) arriving(request wire.Arriving) bool {
 	receiver, ok := t.receiver.(progressReceiver)
@@ -111,8 +117,9 @@ func (t *Transport) report(p *peer, head requestHead, receiver progressReceiver)
 	err := p.snapshots.Call(ctx, progress, ProgressArgs{t.header(head.From), head.Arrival}, &reply, nil)
 	led := p.leads.Swap(reply.Leads)
 	gone := errors.Is(err, wire.ErrConnectionClosed) || errors.Is(err, wire.ErrUnreachable)
+	moves := head.Idle < t.opts.maxIdleContact()
 	switch {
-	case err == nil && reply.Leads && reply.Directory == head.Directory:
+	case err == nil && moves && reply.Leads && reply.Directory == head.Directory:
 		receiver.LeaderSends(head.From, protocol.AppendEntriesRequest{
 			Term: head.Term, LeaderID: head.LeaderID, LeaderURL: head.LeaderURL, ToDirectory: head.ToDirectory,
 		})

@@ -14,9 +14,10 @@ const (
 	inProcess  = "pkg/raft"
 	theMachine = "the machine"
 
-	firstWrite = "fresh start to first write, ms"
-	afterKill  = "kill -9 of the leader to the next write, ms"
-	theFloor   = "the floor of a write: that sync and two round trips, ms"
+	firstWrite  = "fresh start to first write, ms"
+	afterKill   = "kill -9 of the leader to the next write, ms"
+	afterFreeze = "freezing the leader to the next write, ms"
+	theFloor    = "the floor of a write: that sync and two round trips, ms"
 )
 
 // goal is a value that the project wants to reach.
@@ -46,7 +47,7 @@ func rateGoals(network, libraries *results) []goal {
 	return goals
 }
 
-// otherGoals returns the goals that need no peer. They are for the client protocol.
+// otherGoals returns the goals for times, and for many keys. They are for the client protocol.
 func otherGoals(machine, network, long *results) []goal {
 	manyKeys := keysRatio(1_000_000, 10_000)
 	oneClient := median(network.of("writes, 1 client: p50, ms", byProtocol)) / median(machine.of(theFloor, theMachine))
@@ -55,6 +56,7 @@ func otherGoals(machine, network, long *results) []goal {
 		{manyKeys, median(long.of(manyKeys, byProtocol)), 0.9, false},
 		{firstWrite, median(network.of(firstWrite, byProtocol)), 150, true},
 		{afterKill, median(network.of(afterKill, byProtocol)), 30, true},
+		{"freezing the leader to the next write, of etcd's", median(network.ratios(afterFreeze, network.of(afterFreeze, byProtocol))), 0.8, true},
 	}
 }
 

@@ -21,6 +21,8 @@ func TestGoals(t *testing.T) {
 	}
 	network.add("writes, 1 client: p50, ms", byProtocol, 4*median(machine.of(theFloor, theMachine)))
 	network.add(afterKill, byProtocol, 20)
+	network.add(afterFreeze, byProtocol, 900)
+	network.add(afterFreeze, "etcd", 1000)
 	rates := rateGoals(&network, &none)
 	var text strings.Builder
 	if err := printGoals(&text, "", append(rates, otherGoals(&machine, &network, &none)...)); err != nil {
@@ -32,6 +34,7 @@ func TestGoals(t *testing.T) {
 		"pkg/raft: writes, 1 client | - | at least 1.2 | not measured |",
 		"of the floor | 4.00 | at most 2 | **missed** |",
 		"next write, ms | 20.00 | at most 30 | met |",
+		"of etcd's | 0.90 | at most 0.8 | **missed** |",
 	} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("no row with %q in\n%s", want, text.String())

@@ -13,7 +13,7 @@ func measure(ctx context.Context, s system, o options, all *results) error {
 		return err
 	}
 	o.widths = nil // the first cluster has measured them already
-	return measureCluster(ctx, s, o, syscall.SIGSTOP, "freezing the leader to the next write, ms", all)
+	return measureCluster(ctx, s, o, syscall.SIGSTOP, afterFreeze, all)
 }
 
 // measureCluster starts a cluster and measures it under load. Then it sends the signal fault to the leader, and times the next write.

@@ -139,3 +139,29 @@ func TestCalls_Python(t *testing.T) {
 		}
 	}
 }
+
+// A plain write to a frozen leader ends once another node leads, and the next one goes there.
+func TestCalls_FrozenLeader(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for an election")
+	}
+	t.Parallel()
+	c := newCluster(t)
+	calls, ctx := c.client()
+	leader, _ := c.leader("n1")
+	if _, err := calls.Put(ctx, "k", nil); err != nil && !errors.Is(err, client.ErrOutcomeUnknown) {
+		t.Fatal(err)
+	}
+	must(t, c.nodes[leader].cmd.Process.Signal(syscall.SIGSTOP))
+	_, err := syscall.Wait4(c.nodes[leader].cmd.Process.Pid, new(syscall.WaitStatus), syscall.WUNTRACED, nil)
+	must(t, err)
+	for {
+		_, err := calls.Put(ctx, "k", nil)
+		if err == nil {
+			return
+		}
+		if ctx.Err() != nil || !errors.Is(err, client.ErrOutcomeUnknown) {
+			t.Fatal(err)
+		}
+	}
+}

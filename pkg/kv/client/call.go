@@ -92,6 +92,9 @@ func (k *call) try(ctx context.Context) (reply *api.Reply, temporary bool, err e
 		return nil, false, fmt.Errorf("%s: %w", n.options.Address, api.ErrUnauthorized)
 	}
 	k.uncertain = k.uncertain || !withoutEffect(err)
+	if reason, ok := errors.AsType[replaced](context.Cause(n.closed)); ok {
+		return nil, true, reason
+	}
 	switch _, held := errors.AsType[heldBack](err); {
 	case held, errors.Is(err, wire.ErrOverloaded), errors.Is(err, wire.ErrClientClosed): // after Close, the next try fails at once
 	case permanent(err):

@@ -21,7 +21,7 @@ type Options struct {
 	Token     bearer.Token // the token that the nodes require; "": none
 	TLS       *tls.Config  // nil: no TLS
 	// RetryAfter is how long a call that can be repeated waits for a node before it tries the next. These calls are reads, and writes of a
-	// Session. All callers leave a node that has sent nothing for this time. 0: 2 s.
+	// Session. All callers leave a node that has sent nothing for this time, or sooner if another node leads. 0: 2 s.
 	RetryAfter time.Duration
 }
 
@@ -30,6 +30,7 @@ type Client struct {
 	Writer
 	options Options
 	dial    func(ctx context.Context, address string) (net.Conn, error) // connects to a node
+	search  func(ctx context.Context, silent *node)                     // looks for a leader elsewhere
 
 	mu     sync.Mutex // guards the fields below
 	nodes  map[string]*node
@@ -53,7 +54,7 @@ func New(options Options) (*Client, error) {
 	}
 	options.Addresses = slices.Clone(options.Addresses)
 	c := &Client{options: options, nodes: map[string]*node{}, target: options.Addresses[0]}
-	c.Writer, c.dial = Writer{c.call}, c.dialTCP
+	c.Writer, c.dial, c.search = Writer{c.call}, c.dialTCP, c.searchLeader
 	return c, nil
 }
 
@@ -110,6 +111,7 @@ func (c *Client) node(detour int) (*node, error) {
 	if n == nil {
 		n = newNode(address, c.dial, c.options.RetryAfter, func() { c.moveOn(address, "") })
 		c.nodes[address] = n
+		go n.watch(c.search)
 	}
 	return n, nil
 }

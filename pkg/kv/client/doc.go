@@ -9,6 +9,8 @@
 //   - A write of a [Client] is not sent again once it may have had an effect. It then fails with [ErrOutcomeUnknown].
 //   - A write of a [Session] is sent again, because the cluster detects the duplicate by its sequence number.
 //
+// While a node is silent, the Client asks the others who leads. Once another node does, the calls that wait go there, or fail as above.
+//
 // A write that fails without [ErrOutcomeUnknown] has no effect, now or later.
 //
 // All methods may be called from any goroutine. Calls to a node share one connection, and writes that are ready at the same time share

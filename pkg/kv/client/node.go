@@ -21,7 +21,10 @@ type node struct {
 	patience     time.Duration      // how long the node may send nothing
 	leave        func()             // moves all callers to another node
 	closed       context.Context    // ends with Close
-	cancel       context.CancelFunc
+	cancel       context.CancelCauseFunc
+
+	begun, ended atomic.Int64  // count the calls
+	called       chan struct{} // wakes watch
 
 	writing  atomic.Int64 // writes that are under way
 	received atomic.Int64 // bytes from the shared connection
@@ -35,11 +38,11 @@ type node struct {
 }
 
 func newNode(address string, dial func(context.Context, string) (net.Conn, error), patience time.Duration, leave func()) *node {
-	n := &node{patience: patience, leave: leave, options: wire.ClientOptions{
+	n := &node{patience: patience, leave: leave, called: make(chan struct{}, 1), options: wire.ClientOptions{
 		Address: address, Dial: dial, BackoffMin: 5 * time.Millisecond, BackoffMax: maxPause, MaxPending: 1 << 16,
 		Limits: wire.Limits{MaxFrameBytes: maxFrameBytes},
 	}}
-	n.closed, n.cancel = context.WithCancel(context.Background())
+	n.closed, n.cancel = context.WithCancelCause(context.Background())
 	shared := n.options
 	shared.Metrics.Received = func(bytes int) { n.received.Add(int64(bytes)) }
 	shared.Metrics.State = func(state wire.ConnState) {
@@ -53,13 +56,15 @@ func newNode(address string, dial func(context.Context, string) (net.Conn, error
 
 // Close ends all calls and connections.
 func (n *node) Close() error {
-	n.cancel()
+	n.cancel(nil)
 	return n.Client.Close()
 }
 
 // call sends one request, unless the node is silent or the request is above its limits. "alone" is true if the request had a connection
 // of its own.
 func (n *node) call(ctx context.Context, method string, args *api.Args) (reply *api.Reply, alone bool, err error) {
+	n.beginCall()
+	defer n.endCall()
 	if n.isSilent() {
 		if _, err := n.awaitProbe(ctx); err != nil {
 			return nil, false, err

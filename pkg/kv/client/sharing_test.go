@@ -59,6 +59,7 @@ func share(t *testing.T, n *Limited) (*Client, context.Context) {
 	t.Cleanup(func() { _ = server.Close(); serving.Wait() })
 	first := listener.Addr().String()
 	c, ctx := startClient(t, Options{Addresses: []string{first, "follower:1"}, RetryAfter: time.Hour})
+	c.search = func(context.Context, *node) {} // its dials would count below
 	c.dial = func(ctx context.Context, address string) (net.Conn, error) {
 		if n.dials.Add(1); address != first {
 			t.Error("the client has left a healthy node")

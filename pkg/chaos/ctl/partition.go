@@ -18,7 +18,7 @@ func partitionCommands() []command {
 	return []command{
 		{"partition", "NODE… / NODE…", "separate groups of nodes, or a single node from all others", 1, -1, setupPartition},
 		{"partitions", "", "list the partitions", 0, 0, noFlags(listPartitions)},
-		{"heal", "[NAME]", "end a partition, or --all", 0, 1, setupHeal},
+		{"heal", "[NAME]", "end a partition, a node's isolation, or --all", 0, 1, setupHeal},
 		{"group set|s", "NAME NODE…", "create a group: a name for several nodes", 2, -1, noFlags(setGroup)},
 		{"group remove|r|delete|d", "NAME", "remove a group", 1, 1, noFlags(removeGroup)},
 		{"group list|l|li|ls", "", "list the groups", 0, 0, noFlags(listGroups)},
@@ -151,7 +151,11 @@ func setupHeal(flags *pflag.FlagSet) action {
 			defer s.noteRemaining(ctx)
 			return s.answer(healed, "Healed %s", cmp.Or(strings.Join(names, ", "), "nothing: there is no partition"))
 		}
-		p, err := chaos.Do(ctx, s.client, chaos.Heal{Name: args[0]})
+		name, err := partitionMeant(ctx, s, args[0])
+		if err != nil {
+			return err
+		}
+		p, err := chaos.Do(ctx, s.client, chaos.Heal{Name: name})
 		if err != nil {
 			return err
 		}

@@ -122,7 +122,7 @@ func TestKnown_AChangedPatternReopensItsFaults(t *testing.T) {
 	if err := folder.SetKnown([]string{"twice"}); err != nil {
 		t.Fatal(err)
 	}
-	w.change = func(o *campaign.Options) { o.Known = huntfolder.Patterns{regexp.MustCompile("twice")} }
+	w.change = func(o *campaign.Options) { o.Known = []*regexp.Regexp{regexp.MustCompile("twice")} }
 	w.call(t, folder)
 	wantList(t, folder, check.Pass, listed.Known, chargeLost)
 }

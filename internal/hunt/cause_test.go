@@ -34,7 +34,7 @@ func TestHunt_GroupsByKindAndPlace(t *testing.T) {
 		"one kind":        {"stale read", "", []int{-1, 0, 1, 1, 2, 3, 2}},
 	} {
 		ctx, o := scripted(t, newFolder(t, 1, 1), script...)
-		o.Known = huntfolder.Patterns{regexp.MustCompile(c.known)}
+		o.Known = []*regexp.Regexp{regexp.MustCompile(c.known)}
 		if c.older != "" {
 			if err := o.Folder.SaveFailure(huntfolder.Failure{Cause: c.older}); err != nil {
 				t.Fatal(err)
@@ -87,7 +87,7 @@ func TestHunt_KnowsACrashByTheLastOfItsPanics(t *testing.T) {
 	twice := crashed("node-exit", "panic: bad record 7")
 	twice[0].Then = "panic: lock poisoned"
 	ctx, o := scripted(t, newFolder(t, 1, 1), twice, crashed("node-exit", "panic: bad record 7"))
-	o.Known = huntfolder.Patterns{regexp.MustCompile("^crash: panic: lock poisoned$")}
+	o.Known = []*regexp.Regexp{regexp.MustCompile("^crash: panic: lock poisoned$")}
 	if runs, _, err := run(ctx, t, o); err != nil || !runs[0].Known || runs[1].Known {
 		t.Errorf("only the first run is known: %+v, %v", runs, err)
 	}

@@ -19,7 +19,7 @@ func finished(t *testing.T, folder *huntfolder.Folder, known string, script ...[
 	t.Helper()
 	ctx, o := scripted(t, folder, script...)
 	if known != "" {
-		o.Known = huntfolder.Patterns{regexp.MustCompile(known)}
+		o.Known = []*regexp.Regexp{regexp.MustCompile(known)}
 		if err := folder.SetKnown([]string{known}); err != nil {
 			t.Fatal(err)
 		}

@@ -12,9 +12,9 @@ import (
 	"whitewater/internal/trial"
 )
 
-// failureOf returns the record under which the hunt lists a doubt. Its cause differs from that of the same finding without an excuse.
+// failureOf returns the record under which the hunt lists a doubt.
 func failureOf(d trial.Doubt) huntfolder.Failure {
-	return huntfolder.Failure{Cause: d.Cause + " (in doubt: " + d.Excuse + ")", Broad: d.Broad, Former: d.Cause, Summary: d.Summary, Excuse: d.Excuse, Sightings: d.Sightings}
+	return huntfolder.Failure{Cause: huntfolder.WithExcuse(d.Cause, d.Excuse), Broad: d.Broad, Summary: d.Summary, Excuse: d.Excuse, Sightings: d.Sightings}
 }
 
 // Spares reports whether a doubt of a run with some faults needs no repeat.
@@ -43,7 +43,7 @@ func (k *Keeper) NoteDoubts(run *huntfolder.Run, ran trial.Case, p *plan.Plan, i
 		d.Symptom = d.After(k.system, ran.Result.Faults)
 		f := failureOf(d)
 		run.Doubts = append(run.Doubts, huntfolder.Doubt{
-			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Former: f.Former, Summary: f.Summary, Known: k.isKnown(f), Sightings: f.Sightings},
+			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Summary: f.Summary, Known: k.isKnown(f), Sightings: f.Sightings},
 			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: k.recurrenceOf(d),
 			OutOfTime: k.recurrenceOf(d) == runfolder.NotRepeated && (isOutOfTime || d.Recurred > 0),
 		})

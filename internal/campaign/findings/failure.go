@@ -28,10 +28,7 @@ const (
 func (k *Keeper) describeFailure(run *huntfolder.Run, result runfolder.Result) []trial.Symptom {
 	all := k.FailuresIn(result)
 	for _, s := range all {
-		run.Findings = append(run.Findings, huntfolder.Finding{
-			Check: s.Check, Subject: s.Subject, Cause: s.Cause, Broad: s.Broad, Former: s.Former, Summary: s.Summary, Known: k.Knows(s),
-			Sightings: s.Sightings,
-		})
+		run.Findings = append(run.Findings, k.findingOf(s))
 	}
 	news := slices.DeleteFunc(slices.Clone(all), k.Knows)
 	run.Known = len(news) == 0
@@ -77,9 +74,9 @@ func (k *Keeper) NoteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder
 func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) error {
 	s := blame.Symptom
 	f := huntfolder.Failure{
-		Cause: s.Cause + ", after " + blame.Fault, Broad: s.Broad, Former: s.Cause, Key: s.Key, Item: blame.Fault, Summary: s.Summary,
+		Cause: s.Cause, Broad: s.Broad, Key: s.Key, Item: blame.Fault, Summary: s.Summary,
 		Run: run.Number, At: run.At, Sightings: trial.SightingsOf(k.FailuresIn(result)),
-	}
+	}.After(blame.Fault)
 	run.Check, run.Summary, run.Cause, run.Broad = s.Check, s.Summary, s.Cause, s.Broad
 	run.CountUnder(f)
 	run.Warnings = nil // they would only repeat the finding
@@ -149,7 +146,7 @@ func (k *Keeper) outcomeAmong(all []trial.Symptom, result runfolder.Result, fail
 	}
 	o.Failed, o.Folder, o.Message = true, dir, all[i].Summary
 	o.HasKnown = slices.ContainsFunc(k.FailuresIn(result), func(s trial.Symptom) bool {
-		matched, _ := k.accepted.Split(s.Sightings)
+		matched, _ := k.known.Accepted.Split(s.Sightings)
 		return k.Knows(s) || len(matched) > 0
 	})
 	for _, f := range slices.SortedStableFunc(slices.Values(result.Faults), func(a, b check.Fault) int { return cmp.Compare(a.From, b.From) }) {

@@ -12,7 +12,6 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"
 	"whitewater/internal/trial"
-	"whitewater/internal/trial/known"
 )
 
 // Options of a keeper.
@@ -70,7 +69,7 @@ type Keeper struct {
 	o        Options
 	campaign Campaign
 	system   *system.System
-	accepted known.List
+	known    huntfolder.Known
 
 	progress    Progress
 	failures    []huntfolder.Failure
@@ -85,7 +84,7 @@ type Keeper struct {
 
 // Open returns a keeper with the failures that the folder has.
 func Open(o Options, sys *system.System, c Campaign) (*Keeper, error) {
-	k := &Keeper{o: o, campaign: c, system: sys, accepted: o.Folder.Manifest.Accepted, printedAt: map[string]time.Time{}}
+	k := &Keeper{o: o, campaign: c, system: sys, known: huntfolder.Known{Patterns: o.Known, Accepted: o.Folder.Manifest.Accepted}, printedAt: map[string]time.Time{}}
 	k.IsProven = func(f huntfolder.Failure) bool { return f.Item != "" }
 	failures, err := o.Folder.Failures()
 	for _, f := range failures {

@@ -10,20 +10,23 @@ import (
 	"whitewater/internal/trial/known"
 )
 
-// Knows reports whether the user has accepted a symptom, which must have its sightings.
-func (k *Keeper) Knows(s trial.Symptom) bool {
-	return huntfolder.Patterns(k.o.Known).Match(s.Cause, s.Broad, s.Former, s.Summary) || k.accepted.Covers(s.Sightings)
+// findingOf returns the record of a symptom, which must have its sightings.
+func (k *Keeper) findingOf(s trial.Symptom) huntfolder.Finding {
+	f := huntfolder.Finding{Check: s.Check, Subject: s.Subject, Cause: s.Cause, Broad: s.Broad, Former: s.Former, Summary: s.Summary, Sightings: s.Sightings}
+	f.Known = k.known.Has(f)
+	return f
 }
 
-func (k *Keeper) isKnown(f huntfolder.Failure) bool {
-	return huntfolder.Patterns(k.o.Known).Lists(f) || k.accepted.Covers(f.Sightings)
-}
+// Knows reports whether the user has accepted such a symptom.
+func (k *Keeper) Knows(s trial.Symptom) bool { return k.findingOf(s).Known }
+
+func (k *Keeper) isKnown(f huntfolder.Failure) bool { return k.known.Has(f.Finding()) }
 
 // FailuresIn returns the symptoms of a run with their sightings.
 func (k *Keeper) FailuresIn(result runfolder.Result) (all []trial.Symptom) {
 	for _, s := range trial.Symptoms(result.Findings) {
 		s = s.After(k.system, result.Faults)
-		s.Summary = k.accepted.Headline(s.Summary, s.Sightings)
+		s.Summary = k.known.Accepted.Headline(s.Summary, s.Sightings)
 		all = append(all, s)
 	}
 	return all

@@ -98,7 +98,7 @@ func (k *Keeper) tryFor(f huntfolder.Failure, work string) func(context.Context,
 			return shrink.Outcome{}, os.RemoveAll(run.Dir)
 		}
 		isKnownBug := func(s trial.Symptom) bool { // it may fail the same check
-			return (huntfolder.Patterns(k.o.Known).Match(s.Summary) || k.accepted.Covers(s.Sightings)) && !k.isKnown(f)
+			return k.known.Has(huntfolder.Finding{Summary: s.Summary, Sightings: s.Sightings}) && !k.isKnown(f)
 		}
 		outcome := k.outcomeAmong(slices.DeleteFunc(k.FailuresIn(result), isKnownBug), result, f, run.Dir)
 		if err != nil || !outcome.Failed {

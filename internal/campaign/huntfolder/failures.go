@@ -53,6 +53,9 @@ func (f *Folder) Failures() ([]Failure, error) {
 		case err != nil:
 			return nil, err
 		case dir == f.FailureDir(failure.Cause): // not a copy that the user has made
+			if strings.HasPrefix(failure.Cause, failure.Former+", after ") { // older folders have one key for both
+				failure.WithoutFault, failure.Former = failure.Former, ""
+			}
 			all = append(all, failure)
 		}
 	}

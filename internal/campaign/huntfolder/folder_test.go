@@ -191,3 +191,27 @@ func TestFailures_AnyCause(t *testing.T) {
 		}
 	}
 }
+
+func TestKnown_MatchesACauseWithoutItsRemark(t *testing.T) {
+	f := &Folder{Dir: t.TempDir()}
+	for _, failure := range []Failure{
+		Failure{Cause: "twice"}.After("a lost reply"),
+		{Cause: "twice, after a crash", Former: "twice"}, // as releases stored it
+		{Cause: WithExcuse("twice", "busy-host"), Excuse: "busy-host"},
+	} {
+		if err := f.SaveFailure(failure); err != nil {
+			t.Fatal(err)
+		}
+	}
+	failures, err := f.Failures()
+	if err != nil || len(failures) != 3 {
+		t.Fatalf("%+v, %v", failures, err)
+	}
+	for _, one := range failures {
+		for pattern, want := range map[string]bool{"^twice$": true, "^once$": false} {
+			if got := (Known{Patterns: []*regexp.Regexp{regexp.MustCompile(pattern)}}).Has(one.Finding()); got != want || one.Former != "" {
+				t.Errorf("%s matches %+v: %v", pattern, one, got)
+			}
+		}
+	}
+}

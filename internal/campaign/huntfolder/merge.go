@@ -176,7 +176,7 @@ func (u *union) add(f *Folder) error {
 func (u *union) named(f Failure) Failure {
 	for _, cause := range slices.Sorted(maps.Keys(u.failures)) {
 		if other := u.failures[cause]; other.Key == f.Key && f.Divisible() && other.Divisible() && !other.differs(f) {
-			f.Cause, f.Former = other.Cause, other.Former
+			f.Cause, f.WithoutFault = other.Cause, other.WithoutFault
 			return f
 		}
 	}

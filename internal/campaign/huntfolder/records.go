@@ -102,7 +102,9 @@ type Finding struct {
 	Summary string `json:"summary"`
 	Known   bool   `json:"known,omitempty"`
 
-	Sightings []known.Sighting `json:"sightings,omitempty"`
+	WithoutFault string           `json:"without_fault,omitempty"` // see Failure; older folders have it as Former
+	Sightings    []known.Sighting `json:"sightings,omitempty"`
+	staysKnown   bool             // format 1 has not stored the pattern that it has matched
 }
 
 // Reached is what runs have shown of a system.
@@ -116,7 +118,7 @@ type Reached struct {
 type Failure struct {
 	Cause   string  `json:"cause"`            // Broad, with the kind of a wrong answer or the place of a crash
 	Broad   string  `json:"broad,omitempty"`  // a check, or a crash's message without numbers; older folders have it as Cause
-	Former  string  `json:"former,omitempty"` // like Broad, for the last of several crashes in a row; folders of format 1 have it as Cause
+	Former  string  `json:"former,omitempty"` // the cause under which an older release has listed it, if that differs
 	Key     string  `json:"key,omitempty"`    // what its runs have in common: that kind or place, or else Broad
 	Excuse  string  `json:"excuse,omitempty"` // see IsDoubt
 	Item    string  `json:"item,omitempty"`   // the name of the fault of the checklist that has shown it alone
@@ -131,9 +133,10 @@ type Failure struct {
 	Control *runfolder.Control `json:"control,omitempty"`
 
 	// Triggers has that of Smallest, and then those of other shrunk runs that resemble it. A run that resembles none becomes another failure
-	// with the same Key, and with this Cause as Former.
-	Triggers []Trigger `json:"triggers,omitempty"`
-	InVain   int       `json:"in_vain,omitempty"` // further runs of this cause that were shrunk, and showed no other bug
+	// with the same Key. Its Cause, like that of a checklist's finding, ends with its faults, and WithoutFault is the part before them.
+	Triggers     []Trigger `json:"triggers,omitempty"`
+	WithoutFault string    `json:"without_fault,omitempty"`
+	InVain       int       `json:"in_vain,omitempty"` // further runs of this cause that were shrunk, and showed no other bug
 
 	Sightings []known.Sighting `json:"sightings,omitempty"` // of its first run
 }

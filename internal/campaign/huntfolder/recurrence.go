@@ -3,6 +3,7 @@ package huntfolder
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"whitewater/internal/runfolder"
 )
@@ -20,12 +21,17 @@ type Doubt struct {
 // IsDoubt reports whether a failure has an excuse, and is listed only because it has recurred.
 func (f Failure) IsDoubt() bool { return f.Excuse != "" }
 
+// WithExcuse returns the cause of a doubt, which differs from that of the same finding without an excuse.
+func WithExcuse(cause, excuse string) string { return cause + " (in doubt: " + excuse + ")" }
+
+func withoutExcuse(cause string) string { return strings.Split(cause, " (in doubt: ")[0] }
+
 // groupDoubts lists the doubts that recur, and counts the known ones. It returns the failures that are no doubts.
 func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 	recurring, known := groups{}, groups{}
 	for _, r := range runs {
 		for _, d := range r.Doubts {
-			g := Group{Cause: d.Cause, Summary: d.Summary, Excuse: d.Excuse, Former: d.Former}
+			g := Group{Cause: d.Cause, Summary: d.Summary, Excuse: d.Excuse}
 			switch {
 			case d.Known:
 				known.add(d.Cause, g, r)
@@ -41,7 +47,7 @@ func (s *Summary) groupDoubts(runs []Run, failures []Failure) []Failure {
 			continue
 		}
 		runs := max(1, recurring[f.Cause].Runs) // the hunt may have been killed before it recorded the run
-		recurring[f.Cause] = Group{Cause: f.Cause, Summary: f.Summary, Excuse: f.Excuse, Runs: runs, First: f.Run, At: f.At, Failure: &f, Former: f.Former}
+		recurring[f.Cause] = Group{Cause: f.Cause, Summary: f.Summary, Excuse: f.Excuse, Runs: runs, First: f.Run, At: f.At, Failure: &f}
 	}
 	s.InDoubt, s.Known = recurring.sorted(), known.sorted()
 	return slices.DeleteFunc(failures, Failure.IsDoubt)

@@ -74,7 +74,6 @@ type Group struct {
 	At      float64            `json:"at"`    // of the first
 	Control *runfolder.Control `json:"control,omitempty"`
 	Failure *Failure           `json:"-"` // nil: no example was kept
-	Former  string             `json:"-"` // of a doubt: Cause without the remark that names its excuse
 }
 
 // Count says how often a kind of fault had an effect, or a point was hit, and in how many runs.
@@ -288,7 +287,7 @@ func (all groups) sorted() []Group {
 
 // Text returns the cause and the summary, without saying anything twice.
 func (g Group) Text() string {
-	name, _, _ := strings.Cut(cmp.Or(g.Former, g.Cause), ": ")
+	name, _, _ := strings.Cut(withoutExcuse(g.Cause), ": ")
 	switch {
 	case g.Summary == "":
 		return g.Cause

@@ -49,16 +49,21 @@ func (f Failure) differs(other Failure) bool {
 
 // Apart returns a divisible failure with a cause that tells it from the others of its key.
 func (f Failure) Apart() Failure {
-	f.Former = cmp.Or(f.Former, f.Cause)
-	f.Cause = f.Former + ", after " + strings.Join(f.Triggers[0].Kinds, " and ")
+	return f.After(strings.Join(f.Triggers[0].Kinds, " and "))
+}
+
+// After returns the failure with some faults at the end of its cause.
+func (f Failure) After(faults string) Failure {
+	f.WithoutFault = cmp.Or(f.WithoutFault, f.Cause)
+	f.Cause = f.WithoutFault + ", after " + faults
 	return f
 }
 
-// CountUnder moves a failed run to another failure of the same key. Patterns for its former cause still match it.
+// CountUnder moves a failed run to another failure of the same key. Patterns for its own cause still match it.
 func (r *Run) CountUnder(f Failure) {
 	for i, one := range r.Findings {
 		if one.Cause == r.Cause && r.Cause != f.Cause {
-			r.Findings[i].Cause, r.Findings[i].Former = f.Cause, cmp.Or(one.Former, one.Cause)
+			r.Findings[i].Cause, r.Findings[i].WithoutFault = f.Cause, cmp.Or(one.WithoutFault, one.Cause)
 		}
 	}
 	r.Cause = f.Cause
@@ -67,9 +72,10 @@ func (r *Run) CountUnder(f Failure) {
 // claimFirstRuns gives each failure that was set apart its first run, which was recorded before the shrinking.
 func claimFirstRuns(runs []Run, failures []Failure) {
 	for _, f := range failures {
-		for i := range runs {
-			if r := &runs[i]; r.Number == f.Run && f.Divisible() && f.Former != "" && strings.HasPrefix(r.Cause, f.Former) {
-				r.CountUnder(f)
+		isApart := f.Divisible() && f.WithoutFault != ""
+		for i, r := range runs {
+			if isApart && r.Number == f.Run && strings.HasPrefix(r.Cause, f.WithoutFault) {
+				runs[i].CountUnder(f)
 			}
 		}
 	}

@@ -158,7 +158,7 @@ func (r *listRun) conclude(ran trial.Case) error {
 	return errors.Join(r.copy.End(ended, look, l.terms().Timing), l.save())
 }
 
-// nextSteps is called whenever the run has carried out its plan: see [runner.Options.Stepwise].
+// nextSteps is called whenever the run has carried out its plan: see [runner.Manner.Stepwise].
 func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan.Plan {
 	l := r.list
 	isChecking := r.copy != nil && r.copy.IsChecking()

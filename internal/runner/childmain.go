@@ -80,9 +80,7 @@ func (told runRequest) carryOut(ctx context.Context, parent *child.Parent, got r
 	}
 	o := Options{
 		System: sys, Dir: told.Dir, Bin: told.Bin, TokenFile: told.TokenFile, ProxyCommand: told.ProxyCommand, Seed: folder.Manifest.Seed,
-		StepPause: told.StepPause, Progress: func(p Progress) { tell(parent, report{Progress: &p}) },
-		Learned: told.Learned, Salt: told.Salt, NoLastChecks: told.NoLastChecks, Stepwise: told.Stepwise,
-		StudyPatience: told.StudyPatience, StudyScope: told.StudyScope, OnlyTest: told.OnlyTest,
+		StepPause: told.StepPause, Manner: told.Manner, Progress: func(p Progress) { tell(parent, report{Progress: &p}) },
 	}
 	if told.Hold {
 		o.Hold = hold

@@ -11,7 +11,6 @@ import (
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/crash"
-	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/child"
@@ -28,13 +27,7 @@ type runRequest struct {
 	ProxyCommand   []string
 	Lines          []int // see plan.Plan.Lines
 	StepPause      time.Duration
-	Learned        Learned
-	OnlyTest       string
-	Salt           uint64
-	StudyPatience  time.Duration
-	NoLastChecks   bool
-	Stepwise       bool
-	StudyScope     suite.Scope
+	Manner         Manner
 	Ask            bool // Options.Decided is set
 	Rounds         bool // Options.NextRound is set
 	Hold           bool // Options.Hold is set, and the child inherits its socket
@@ -72,9 +65,7 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 	}
 	stop, _ := process.Request(ctx, runRequest{ // if the child has ended, its reports show that
 		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
-		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
-		Learned: o.Learned, Salt: o.Salt, NoLastChecks: o.NoLastChecks, Stepwise: o.Stepwise,
-		StudyPatience: o.StudyPatience, StudyScope: o.StudyScope, OnlyTest: o.OnlyTest,
+		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil, Manner: o.Manner,
 	})
 	defer stop()
 	last := relay(ctx, process, o, folder)

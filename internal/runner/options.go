@@ -54,6 +54,15 @@ type Options struct {
 	// NextRound is called after the timeline, and after each further round, as long as all is well. It sees the folder as it is then. It
 	// returns the whole plan with more steps, or nil. After a fault, the new steps must begin with a checkpoint. NextRound may be nil.
 	NextRound func(*runfolder.Folder) *plan.Plan
+
+	Manner
+
+	socket *os.File                       // with Hold: see [attach.Listen]
+	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system
+}
+
+// Manner has the options that say how the suite and the checks run. A child process gets them as they are.
+type Manner struct {
 	// Stepwise has NextRound called before the checks of a round, too, so that its steps need no checkpoint. If it returns the plan
 	// unchanged, the checks are made, and it is called again with a folder that can be judged.
 	Stepwise bool
@@ -66,9 +75,6 @@ type Options struct {
 	NoLastChecks  bool          // the run only observes the suite under faults, and is not judged
 	StudyPatience time.Duration // see [StudyPlan]; 0: the run is no study
 	StudyScope    suite.Scope
-
-	socket *os.File                       // with Hold: see [attach.Listen]
-	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system
 }
 
 // Learned is what earlier runs of the system have shown.

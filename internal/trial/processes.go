@@ -50,16 +50,14 @@ func (r *Processes) options(s Spec) runner.Options {
 	o.Again = s.Again
 	o.Progress = s.Progress
 	o.NextRound = s.NextRound
-	o.Stepwise = s.Stepwise
 	o.Decided = s.Decided
 	o.Watch = s.Watch
 	o.Switch = s.Switch
 	o.StepPause = s.StepPause
-	o.Learned = r.learned.get()
+	o.Manner = runner.Manner{Stepwise: s.Stepwise, OnlyTest: s.OnlyTest, Learned: r.learned.get()}
 	if s.Experiment != nil && s.OnlyTest == "" { // it learns the names from its own runs of the suite
 		o.Learned.Tests = nil
 	}
-	o.OnlyTest = s.OnlyTest
 	return o
 }
 

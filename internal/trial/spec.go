@@ -80,7 +80,7 @@ type Outcome struct {
 type Runner interface {
 	// Run makes one run, without any follow-up. Its error is like that of [Execute].
 	Run(context.Context, Spec) (Outcome, error)
-	// AtCheckpoint judges a run that waits after the checks of a round: see [runner.Options.Stepwise]. The record may be nil.
+	// AtCheckpoint judges a run that waits after the checks of a round: see [runner.Manner.Stepwise]. The record may be nil.
 	AtCheckpoint(ctx context.Context, folder *runfolder.Folder, record *suite.Record) (runfolder.Result, error)
 	// Rejudge adds to the folder of a run what experiments have shown about the suite, and judges it again.
 	Rejudge(ctx context.Context, dir string, record suite.Record) (Outcome, error)

@@ -109,7 +109,7 @@ func target(out string, like *Folder) (*Folder, error) {
 	m := like.Manifest
 	return &Folder{Dir: out, Manifest: Manifest{
 		Format: Format, System: m.System, Digest: m.Digest, Portable: m.Portable, Files: m.Files, Without: m.Without,
-		Seed: m.Seed, Shards: m.Shards, Started: m.Started, Scope: m.Scope, IsChecklist: m.IsChecklist,
+		Seed: m.Seed, Shards: m.Shards, Started: m.Started, Scope: m.Scope, IsChecklist: m.IsChecklist, Source: m.Source, Harness: m.Harness,
 	}}, nil
 }
 

@@ -29,6 +29,10 @@ type Manifest struct {
 	Changed  []string `json:"changed,omitempty"`  // the programs among them that changed while it ran
 	Without  []string `json:"without,omitempty"`  // the kinds of faults that the user has left out, in order
 
+	// Source is a digest of the user's own files and flags. It stays the same if another Harness derives another system from them.
+	Source  string `json:"source,omitempty"`
+	Harness string `json:"harness,omitempty"` // its version
+
 	IsChecklist bool `json:"only_list,omitempty"` // no search follows the list
 
 	Scope string `json:"scope,omitempty"` // says what the runs check, if that is less than usual

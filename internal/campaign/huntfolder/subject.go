@@ -24,12 +24,14 @@ func (f Files) Differences(other Files) []string {
 
 // Difference says why two manifests are not about the same hunt. It returns "" if they are, as far as both can tell.
 func (m Manifest) Difference(n Manifest) string {
+	isSameSystem := m.Digest == n.Digest || (m.Portable != "" && m.Portable == n.Portable)
+	isSameSource := m.Source != "" && m.Source == n.Source && m.Harness != n.Harness // for one harness, its own digests say more
 	switch changed := m.Files.Differences(n.Files); {
 	case m.System != n.System:
 		return fmt.Sprintf("the systems are %q and %q", m.System, n.System)
 	case m.IsChecklist != n.IsChecklist:
 		return "one is a checklist, and the other a hunt"
-	case m.Digest != n.Digest && (m.Portable == "" || m.Portable != n.Portable):
+	case !isSameSystem && !isSameSource:
 		return fmt.Sprintf("the file, flags or program of the system %q differ", m.System)
 	case m.identified() && n.identified() && len(changed) > 0:
 		return "the contents of " + some(changed) + " differ"

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/base/version"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/identity"
@@ -82,6 +83,12 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 	return m, code, err
 }
 
+// source returns [huntfolder.Manifest.Source]. Folders store it, so it must depend on nothing that the harness derives.
+func (f *Command) source(sys *system.System, name string) string {
+	files := identity.OfDescription(slices.Concat(f.Flags.Args(), f.Files, f.EnvFiles)...)
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q", name, f.Choices.Flags(), sys.Environment, files)))
+}
+
 // noteEnd records how the search has ended, and which programs have changed meanwhile.
 func (f *Command) noteEnd(folder *huntfolder.Folder, sys *system.System, end huntfolder.End) error {
 	now, code, err := f.subject(sys)
@@ -111,6 +118,7 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 	}
 	m.Started, m.Without = time.Now(), d.Without
 	m.IsChecklist = f.isChecklist
+	m.Source, m.Harness = f.source(d.System, name), version.String()
 	if d.System.Has(system.NoLoad) {
 		m.Scope = system.OnlyHealth
 	}
@@ -135,6 +143,7 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 			return nil, shell.Usage("%s has another hunt: %s: choose another --dir; that hunt was: %s", f.Dir, difference, o.Again)
 		}
 		old.Manifest.Format, old.Manifest.Files, old.Manifest.Portable = huntfolder.Format, m.Files, m.Portable // format 1 has no files
+		old.Manifest.Source, old.Manifest.Harness = m.Source, m.Harness
 		return old, nil
 	}
 	if f.Seed == 0 && m.Shards > 1 {

@@ -20,7 +20,7 @@ import (
 var released embed.FS
 
 // beganInRelease reports whether a hunt was begun with the same flags, and with a released version of the shipped system "name", or
-// with a release's translation of the same compose file.
+// with a release's translation of the same compose file. A hunt that has a [huntfolder.Manifest.Source] needs none of that.
 func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, name string) bool {
 	isSubject := func(sys *system.System) bool {
 		then, _, err := f.subject(sys)

@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-
-	"whitewater/pkg/chaos"
 )
 
 // partitionMeant returns the partition with this name, or else the one that isolates the node with this name.
@@ -36,5 +34,5 @@ func partitionMeant(ctx context.Context, s *session, name string) (string, error
 	case len(isolating) > 1:
 		return "", fmt.Errorf("several partitions isolate %s: give one of %q, or --all", name, isolating)
 	}
-	return "", fmt.Errorf("%w: %s; give one of %q, or --all", chaos.ErrPartitionNotFound, name, active)
+	return "", fmt.Errorf("partition not found: %s; give one of %q, or --all", name, active)
 }

@@ -1,8 +1,6 @@
 package judge
 
 import (
-	"archive/zip"
-	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -14,20 +12,14 @@ import (
 // storedRuns returns real runs of a release, by names that say what happened in them.
 func storedRuns(t *testing.T) map[string]*runfolder.Folder {
 	t.Helper()
-	packed, err := zip.OpenReader("testdata/6b66484d.zip")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer packed.Close()
-	dir, runs := t.TempDir(), map[string]*runfolder.Folder{}
-	if err := os.CopyFS(dir, packed); err != nil {
-		t.Fatal(err)
-	}
+	dir, runs := unpack(t, "testdata/6b66484d.zip"), map[string]*runfolder.Folder{}
 	paths, _ := filepath.Glob(filepath.Join(dir, "*"))
 	for _, path := range paths {
-		if runs[filepath.Base(path)], err = runfolder.Open(path); err != nil {
+		folder, err := runfolder.Open(path)
+		if err != nil {
 			t.Fatal(err)
 		}
+		runs[filepath.Base(path)] = folder
 	}
 	return runs
 }

@@ -25,7 +25,6 @@ func (r *run) watchSuite() testcmd.SuiteWatcher {
 	for _, node := range r.stage.Cluster.Nodes() {
 		services[node] = stage.ServiceOf(sys, node)
 	}
-	r.attempts.Stage = &r.stage
 	r.attempts.SeeksFlakes = r.o.Stepwise
 	r.attempts.Recovery = r.plan.Expect.Recovery.Or(sys.Patience())
 	r.attempts.Recorder = attempts.NewRecorder(services)
@@ -50,7 +49,8 @@ func (r *run) attempt(ctx context.Context, st *plan.Step, round string) error {
 		return errNoSuite
 	}
 	r.attempts.Commands = r.commands.Composer
-	r.attempts.Step = func(ctx context.Context, st *plan.Step) error { return r.stepUnlessQuiet(ctx, st, round) }
+	step := func(ctx context.Context, st *plan.Step) error { return r.stepUnlessQuiet(ctx, st, round) }
+	r.attempts.Faults = attempts.OnStage{Stage: &r.stage, Step: step}
 	r.watch.Explain("", "")
 	defer r.watch.doing.Linger("running the suite once with the fault, and again if a test fails without an error")()
 	if err := r.attempts.Rest(ctx); err != nil {

@@ -8,9 +8,7 @@ import (
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/plan"
-	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
-	"whitewater/internal/runner/testcmd"
 	"whitewater/pkg/harness/record"
 )
 
@@ -25,14 +23,12 @@ const (
 
 // Attempts makes those of one run. Its exported fields are required.
 type Attempts struct {
-	Stage    *stage.Stage
-	Commands *testcmd.Composer
+	Faults   Faults
+	Commands Suite
 	Recorder *Recorder
 	Recovery time.Duration
 	// SeeksFlakes has the first failure that recurs followed by runs without a fault. Among many attempts, a flake will recur by chance.
 	SeeksFlakes bool
-	// Step carries out a step as the timeline does.
-	Step func(context.Context, *plan.Step) error
 
 	whole      *attempt.Baseline // nil until the first attempt
 	ofTests    map[string]*attempt.Baseline

@@ -93,7 +93,7 @@ func (c *course) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end
 		c.awaitMiddle(ctx, s)
 	}
 	s.struck = record.Monotonic()
-	endStall := c.Stage.Cluster.LAN().Trap().Stall(nil, false)
+	endStall := c.Faults.Stall(nil, false)
 	return s, func() error {
 		endStall()
 		return nil
@@ -106,7 +106,7 @@ func (c *course) beginStalledAt(ctx context.Context, r fault.Request, isJob bool
 	r.For = 0
 	hold := c.controlWith(attempt.Stalled, r)
 	endStall := func() {}
-	s, err = c.beginArmed(ctx, attempt.Stalled, hold, func(set *trap.Set) { endStall = c.Stage.Cluster.LAN().Trap().Stall(set, isJob) })
+	s, err = c.beginArmed(ctx, attempt.Stalled, hold, func(set *trap.Set) { endStall = c.Faults.Stall(set, isJob) })
 	if s.strike != nil && s.strike.Hit().Call != request.NoCall && !isJob {
 		s.strike.Release()
 	}

@@ -2,7 +2,6 @@ package attempts
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"whitewater/internal/base/sleep"
@@ -11,7 +10,6 @@ import (
 	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
-	"whitewater/internal/plan/stage"
 	"whitewater/pkg/harness/record"
 )
 
@@ -105,10 +103,8 @@ func (c *course) awaitMiddle(ctx context.Context, s *suiteRun) {
 
 // makeAndEnd returns when the fault of a step began; 0 if it did not.
 func (c *course) makeAndEnd(ctx context.Context, st *plan.Step) (began int64, err error) {
-	before := len(c.Stage.Ledger.Faults())
 	began = record.Monotonic()
-	err = c.Step(ctx, st)
-	made := c.Stage.Ledger.Faults()[before:]
+	made, err := c.Faults.Do(ctx, st, nil)
 	if err != nil || len(made) == 0 || (made[0].Request == nil && requestOf(st).Then != "") {
 		return 0, err
 	}
@@ -120,23 +116,22 @@ func (c *course) makeAndEnd(ctx context.Context, st *plan.Step) (began int64, er
 
 // end ends the fault of a step, unless that has ended by itself.
 func (c *course) end(ctx context.Context, st *plan.Step) error {
-	if !slices.ContainsFunc(c.Stage.Ledger.Open(), func(e *stage.Entry) bool { return e.Name == st.Name }) {
+	if !c.Faults.IsOpen(st.Name) {
 		return nil
 	}
-	return c.Step(ctx, &plan.Step{Name: st.Name + "-end", Action: new(fault.Heal(st.Name))})
+	_, err := c.Faults.Do(ctx, &plan.Step{Name: st.Name + "-end", Action: new(fault.Heal(st.Name))}, nil)
+	return err
 }
 
 // beginArmed starts the suite as soon as the step waits for its request, and "prepare" has returned. It returns when the step has ended.
 func (c *course) beginArmed(ctx context.Context, role attempt.Role, st *plan.Step, prepare func(*trap.Set)) (s *suiteRun, err error) {
 	var armed *trap.Set
-	c.Stage.Armed = func(set *trap.Set) <-chan struct{} {
+	_, err = c.Faults.Do(ctx, st, func(set *trap.Set) <-chan struct{} {
 		armed = set
 		prepare(set)
 		s = c.begin(ctx, role, func(s *suiteRun) { c.awaitStrike(ctx, s, set) })
 		return s.over
-	}
-	err = c.Step(ctx, st)
-	c.Stage.Armed = nil
+	})
 	if s == nil { // the step was skipped
 		return c.begin(ctx, role, func(*suiteRun) {}), err
 	}

@@ -18,6 +18,7 @@
 // servers_test.go and recovery_test.go have services with scenarios of their own.
 // checklist_test.go runs checklists on the shop, and ticks_test.go on the program in till, whose bugs only an aimed fault shows.
 // templates_test.go gives till load scripts, of which only the second template shows its bug.
+// record_test.go records the attempts on till that package judge stores.
 //
 // reports_test.go gives till suites whose exit code hides what their report says, and routes whose status hides an error.
 package zoo

@@ -27,27 +27,15 @@ type reportRun struct {
 
 func (r reportRun) String() string { return r.suite }
 
+// reportRuns has one format of reports. Package suite has a table with the others.
 func reportRuns() []reportRun {
 	const (
 		crash  = "{name: plan, needs: tests, timeline: [kill: api, restart: api]}"
 		outage = "{name: plan, needs: tests, timeline: [kill: pay, {await: {ops: 20}, after: 2s}, restart: pay], expect: {availability: 1}}"
-		lost   = "got open, want finished"
-		unread = "could not be read"
 	)
-	broken := fail("the crash loses a job")
-	sound := pass("the crash loses no upload")
 	return []reportRun{
 		{"suite skipped", crash, unknown("each test skips itself").saying("no test ran")},
-		{"report go-parent job", crash, broken.saying("TestKept failed").saying(lost)},
-		{"report go-parent upload", crash, sound.saying("TestKept/outdated")},
-		{"report go-panic job", crash, broken.saying("package of the suite failed").saying(lost)},
-		{"report go-timeout job", crash, broken.saying("package of the suite failed").saying("test timed out")},
-		{"report go-timeout upload", crash, sound}, // go-panic prints the same
-		{"report latin-1 job", crash, broken.saying("test_café failed").saying(lost)},
-		{"report latin-1 upload", crash, sound.notSaying(unread)},
-		{"report colours job", crash, broken.saying("Error: " + lost)},
-		{"report colours upload", crash, sound.notSaying(unread)},
-		{"report cut-short upload", crash, sound.saying(unread).saying("junit.xml")},
+		{"go-test", crash, fail("the crash loses a job").saying("TestKept failed").saying("got open, want finished")},
 		{"suite live-price", outage, fail("each reply in the outage is an error inside a 200").saying("availability").saying("GraphQL")},
 		{"suite cached-price", outage, pass("the service has an older price for the outage")},
 	}
@@ -57,6 +45,7 @@ func TestReports(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	harness := harnessPath(t)
 	program := buildProgram(t, "till")
 	const checklist = "checklist ./system.yaml --faults lose-reply --first --parallel 2 --for 4m"

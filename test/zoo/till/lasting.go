@@ -3,19 +3,32 @@ package main
 import (
 	"fmt"
 	"os"
+	"regexp"
+	"testing"
+	"time"
 )
 
-// lastingChecks write in their first run on a system, and read that back in each run. A kill of the service loses jobs, but no uploads.
-func lastingChecks() map[string]test {
-	shop := peer{"http://localhost:8080", clientTimeout}
-	return map[string]test{
-		"job":    steps(once(steps(shop.post("/patient-jobs"), shop.awaitJob)), shop.answers("/jobs/", "finished")),
-		"upload": steps(once(shop.upload), shop.answers("/uploads/", lastingID)),
+// runGoTest lets Go's own runner print the result of [keepsJob], beside a test that passes and a subtest that always fails.
+// That runner ends the process.
+func runGoTest() error {
+	time.Sleep(startTime)
+	err := keepsJob("first")
+	kept := func(t *testing.T) {
+		t.Run("outdated", func(t *testing.T) { t.Error("this fails on every system") })
+		if err != nil {
+			t.Error(err)
+		}
 	}
+	os.Args = []string{os.Args[0], "-test.v"}
+	testing.Main(regexp.MatchString, []testing.InternalTest{{Name: "TestOther", F: func(*testing.T) {}}, {Name: "TestKept", F: kept}}, nil, nil)
+	return nil
 }
 
-// lastingID is the identifier of such a check in all its runs.
-const lastingID = "first"
+// keepsJob starts a job in its first run on a system, and reads its state in each run. A kill of the service loses that.
+func keepsJob(id string) error {
+	shop := peer{"http://localhost:8080", clientTimeout}
+	return steps(once(steps(shop.post("/patient-jobs"), shop.awaitJob)), shop.answers("/jobs/", "finished"))(id)
+}
 
 // once leaves a step out after it has succeeded on a system.
 func once(step test) test {

@@ -30,10 +30,10 @@ func runPart(args []string) error {
 		return http.ListenAndServe(":8080", newAPI(args[1]))
 	case len(args) == 2 && args[0] == "suite":
 		return runSuite(args[1])
-	case len(args) == 3 && args[0] == "report":
-		return reportCheck(args[1], args[2])
+	case len(args) == 1 && args[0] == "go-test":
+		return runGoTest()
 	}
-	return fmt.Errorf("got %q, want pay, vault, worker, api FOLDER, suite NAME or report FORMAT CHECK", args)
+	return fmt.Errorf("got %q, want pay, vault, worker, api FOLDER, suite NAME or go-test", args)
 }
 
 // peer is a server, as one of its clients sees it.

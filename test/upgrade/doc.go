@@ -6,7 +6,7 @@
 //
 //	make upgrade-test
 //
-// The flag -newest limits TestRolling to the newest release. TestResults always uses only that release.
+// The flag -newest limits TestRolling to the newest release. TestResults always uses only that release. The flag -older runs the rest.
 //
 // To add a release, list it in releases_test.go, and let it write its folder:
 //

@@ -1,11 +1,13 @@
 package upgrade
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"syscall"
 	"testing"
 
 	"whitewater/cmd/cmdtest"
@@ -14,6 +16,7 @@ import (
 var (
 	runReleases  = flag.Bool("releases", false, "build the releases from the history of the repository, and run their nodes")
 	onlyNewest   = flag.Bool("newest", false, "with -releases: let TestRolling upgrade only from the newest release")
+	onlyOlder    = flag.Bool("older", false, "with -releases: leave out what -newest runs")
 	writeRelease = flag.String("write", "", "let this release write its folder in testdata")
 )
 
@@ -32,6 +35,7 @@ func releases() []release {
 		{commit: "d6864e3f"},
 		{commit: "bee8d125"},
 		{commit: "a388caaa"},
+		{commit: "8fa93188"},
 	}
 }
 
@@ -40,14 +44,16 @@ func newest() release {
 	return all[len(all)-1]
 }
 
-// buildFolder returns the folder in which the tests of this process build the releases.
-func buildFolder() string {
-	return filepath.Join(os.TempDir(), fmt.Sprintf("whitewater-releases-%d", os.Getpid()))
-}
-
-func TestMain(m *testing.M) {
-	defer os.RemoveAll(buildFolder())
-	m.Run()
+// buildFolder returns the folder in which this user builds the releases. Nodes that run as another user can read it.
+func buildFolder(t *testing.T) string {
+	dir := filepath.Join(os.TempDir(), fmt.Sprintf("whitewater-releases-%d", os.Getuid()))
+	must(t, os.MkdirAll(dir, 0o755))
+	info, err := os.Lstat(dir)
+	must(t, err)
+	if int(info.Sys().(*syscall.Stat_t).Uid) != os.Getuid() {
+		t.Fatalf("%s is not a folder of yours: remove it, or set TMPDIR", dir)
+	}
+	return dir
 }
 
 // eachRelease runs a subtest for each release, with its folder in testdata.
@@ -67,10 +73,14 @@ func raftnode(t *testing.T) string {
 }
 
 // build builds programs of a release. It returns the root of its source, which has them in bin/.
-// All tests get the same root for a release, so the go command builds each program only once.
+// A release always has the same root, so the go command finds its packages in the cache.
 func build(t *testing.T, commit string, packages ...string) string {
 	t.Helper()
-	root := filepath.Join(buildFolder(), commit)
+	root := filepath.Join(buildFolder(t), commit)
+	lock, err := os.Create(root + ".lock") // a test of another checkout waits until this one has ended
+	must(t, err)
+	t.Cleanup(func() { must(t, errors.Join(os.RemoveAll(root), lock.Close())) })
+	must(t, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX))
 	must(t, os.MkdirAll(root, 0o755))
 	archive := filepath.Join(t.TempDir(), "source.tar")
 	if output, err := exec.Command("git", "-C", "../..", "archive", "-o", archive, commit).CombinedOutput(); err != nil {

@@ -35,8 +35,8 @@ func (c comparison) released() string { return filepath.Join(c.source, "bin") }
 
 // TestResults gives the examples, histories and stored runs of the last release to its harness and to today's.
 func TestResults(t *testing.T) {
-	if !*runReleases {
-		t.Skip("only with the flag -releases: make upgrade-test")
+	if !*runReleases || *onlyOlder {
+		t.Skip("only with the flag -releases, and without -older: make upgrade-test")
 	}
 	cmdtest.UsePython(t)
 	c := comparison{source: build(t, newest().commit, "./cmd/...", "./examples/orders"), today: cmdtest.Bin(t)}

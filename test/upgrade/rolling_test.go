@@ -35,6 +35,8 @@ func TestRolling(t *testing.T) {
 	tested := releases()
 	if *onlyNewest {
 		tested = []release{newest()}
+	} else if *onlyOlder {
+		tested = tested[:len(tested)-1]
 	}
 	for _, r := range tested {
 		old := filepath.Join(build(t, r.commit, "./cmd/raftnode"), "bin/raftnode")

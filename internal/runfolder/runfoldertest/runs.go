@@ -56,6 +56,11 @@ func Runs() []Run {
 		{"a388caaa-etcd", "pass", ""},
 		{"a388caaa-suite", "pass", ""},
 		{"a388caaa-suite-charged-twice", "fail", "test-command"},
+		{"8fa93188-raftnode", "pass", ""},
+		{"8fa93188-vote-twice", "pass", "vote-once"},
+		{"8fa93188-etcd", "pass", ""},
+		{"8fa93188-attempt", "pass", ""},
+		{"8fa93188-attempt-charged-twice", "fail", "test-command"},
 	}
 }
 

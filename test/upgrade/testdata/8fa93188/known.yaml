@@ -1,0 +1,3 @@
+- fault: "api → pay: POST /charges: late-reply"
+  failed: "suite: test_a failed: [#]: want # charge, got #"
+  reason: not yet fixed

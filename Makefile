@@ -78,7 +78,8 @@ lint: ## check the format, run vet (with planted bugs too) and the linters, comp
 	$(TOOL) staticcheck ./...
 	staticcheck=$$($(TOOL) -n staticcheck) && cd test/monitoring && "$$staticcheck" ./...
 	scripts/lint-new
-	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck && $(TOOL) apicheck $(if $(NEWEST),-newest)
+	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck
+	@$(MAKE) --no-print-directory apicheck
 	$(GO) test -vet=off -count=1 ./test/compat/...
 	@$(MAKE) --no-print-directory vulncheck
 

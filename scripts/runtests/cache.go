@@ -10,42 +10,37 @@ import (
 	"strings"
 )
 
-// quickSuites returns the suites of make test for the module in a folder. They use the cache of go test.
+// quickSuites returns the suites of make test. They use the cache of go test.
 //
 // That cache knows the test program, and the variables and files that a test itself reads. It misses three things:
 //   - The seeds are read before the tests begin. They are a part of every key.
 //   - A program that a test starts can read any file. So the key of such a test covers all files but the Go source, and the installed programs.
 //   - The go command and the programs in bin/ depend on the Go source. Tests get both from package cmdtest, which tells the cache.
-func quickSuites(dir string) ([]suite, error) {
-	all, err := listPackages(dir)
-	if err != nil {
-		return nil, err
-	}
+func (p planner) quickSuites() []suite {
 	var slow, starting, others []string
-	for _, name := range all.names() {
+	slowRows := p.rows.where(notQuick)
+	for _, folder := range p.packages.folders() {
 		switch {
-		case isSlow(name):
-			slow = append(slow, name)
-		case all[name]:
-			starting = append(starting, name)
+		case slowRows.hasPackage(folder):
+			slow = append(slow, folder)
+		case p.packages[folder].startsPrograms:
+			starting = append(starting, "./"+folder)
 		default:
-			others = append(others, name)
+			others = append(others, "./"+folder)
 		}
 	}
 	key := sha256.New()
 	fmt.Fprintln(key, os.Getenv("RAPID_SEED"), os.Getenv("LAB_SEED"))
-	plain := moduleSuite("the packages that start no program", others)
+	plain := p.moduleSuite("the packages that start no program", others)
 	plain.cacheKey = fmt.Sprintf("%x", key.Sum(nil))
 
-	withPrograms := moduleSuite("the packages that can start programs", starting)
+	withPrograms := p.moduleSuite("the packages that can start programs", starting)
 	describeInstalled(key)
-	if err := describeFiles(key, dir); err == nil { // outside a git checkout, these packages do without the cache
+	if err := describeFiles(key, p.dir); err == nil { // outside a git checkout, these packages do without the cache
 		withPrograms.cacheKey = fmt.Sprintf("%x", key.Sum(nil))
 	}
-	plain.dir = dir
-	withPrograms.dir = dir
 	withPrograms.leavesOut = slow
-	return []suite{withPrograms, plain}, nil
+	return []suite{withPrograms, plain}
 }
 
 // describeInstalled writes the size and the time of each program in PATH.

@@ -38,6 +38,15 @@ func (c checkout) git(args ...string) {
 	}
 }
 
+func (c checkout) planner(commit, passedFile string) planner {
+	c.t.Helper()
+	p, err := newPlanner(c.dir, commit, passedFile)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return p
+}
+
 // write saves a file as if a minute ago, because go test caches no result that depends on a fresh file.
 func (c checkout) write(name, text string) {
 	c.t.Helper()
@@ -54,18 +63,14 @@ func (c checkout) write(name, text string) {
 // wantRun runs the quick suite, and demands that just these packages run instead of coming from the cache.
 func (c checkout) wantRun(after string, want ...string) {
 	c.t.Helper()
-	suites, err := quickSuites(c.dir)
-	if err != nil {
-		c.t.Fatal(err)
-	}
 	var printed strings.Builder
-	for _, s := range suites {
+	for _, s := range c.planner("", "").quickSuites() {
 		if err := s.run(nil, newTally(&printed)); err != nil {
 			c.t.Fatalf("%v\n%s", err, &printed)
 		}
 	}
 	var ran []string
-	for _, line := range regexp.MustCompile(`(?m)^ok\s+m/(\w+)\s+\d`).FindAllStringSubmatch(printed.String(), -1) {
+	for _, line := range regexp.MustCompile(`(?m)^ok\s+whitewater/(\w+)\s+\d`).FindAllStringSubmatch(printed.String(), -1) {
 		ran = append(ran, line[1])
 	}
 	slices.Sort(ran)
@@ -82,10 +87,10 @@ func TestQuickSuites_RunWhatAChangeCanBreak(t *testing.T) {
 	t.Setenv("PATH", os.Getenv("PATH")+":"+installed.dir)
 	const imports = "package p\nimport (\"os\"; \"testing\")\n"
 	c := newCheckout(t, map[string]string{
-		"go.mod": "module m\n", "page.md": "one", "scenario.yaml": "one",
+		"go.mod": "module whitewater\n", scheduleFile: "", "page.md": "one", "scenario.yaml": "one",
 		"reads/p_test.go": imports + `func TestA(*testing.T) { os.ReadFile("../page.md") }`,
 		"starts/p.go":     "package p\nimport \"os/exec\"\n" + `func Start() { exec.Command("cat", "../scenario.yaml").Run() }`,
-		"starts/p_test.go": "package p_test\nimport (p \"m/starts\"; \"testing\")\n" +
+		"starts/p_test.go": "package p_test\nimport (p \"whitewater/starts\"; \"testing\")\n" +
 			`func TestA(*testing.T) { p.Start() }`,
 		"other/p_test.go": imports + `func TestA(*testing.T) { os.Getpid() }`,
 	})

@@ -28,8 +28,7 @@ func (t *tally) read(events io.Reader) error {
 		}
 		var e event
 		if json.Unmarshal(line, &e) != nil {
-			t.print(string(line))
-			continue
+			e = event{Action: "build-output", Output: string(line)}
 		}
 		if printed[e.Package] == nil {
 			printed[e.Package] = map[string][]string{}
@@ -39,6 +38,8 @@ func (t *tally) read(events io.Reader) error {
 }
 
 func (t *tally) handle(e event, printed map[string][]string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	switch action := outcome(e.Action); {
 	case e.Action == "build-output":
 		t.print(e.Output)
@@ -67,6 +68,7 @@ func (t *tally) endPackage(name string, o outcome, printed map[string][]string) 
 	delete(printed, "")
 	switch o {
 	case passed:
+		t.passedPackages[name] = true
 		if len(own) > 0 && !strings.Contains(own[len(own)-1], "[no tests to run]") {
 			t.print(own[len(own)-1])
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -8,27 +9,17 @@ import (
 )
 
 func main() {
-	flags, packages := splitArguments(os.Args[1:])
-	quick := packages == nil && slices.Contains(flags, "-short")
-	suites, err := chooseSuites(quick, packages)
+	var err error
+	switch args := os.Args[1:]; {
+	case len(args) == 2 && args[0] == "ci" && args[1] != "":
+		err = runSteps(args[1])
+	case len(args) == 1 && args[0] == "release":
+		err = runSteps("")
+	default:
+		err = runTests(splitArguments(args))
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "runtests:", err)
-		os.Exit(1)
-	}
-	results := newTally(os.Stdout)
-	for _, s := range suites {
-		began := time.Now()
-		if err := s.run(flags, results); err != nil {
-			results.broken(fmt.Sprintf("%s: %v", s.name, err))
-		}
-		results.print(fmt.Sprintf("%s: %.0f s\n", s.name, time.Since(began).Seconds()))
-	}
-	if quick {
-		if err := results.skips().write(skipsFile); err != nil {
-			results.broken(err.Error())
-		}
-	}
-	if !results.summarize() {
 		os.Exit(1)
 	}
 }
@@ -42,32 +33,53 @@ func splitArguments(args []string) (flags, packages []string) {
 	return args[:i], args[i+1:]
 }
 
-// chooseSuites returns the suites in their order. They run one after the other, so that none makes the host busy for another.
-func chooseSuites(quick bool, packages []string) ([]suite, error) {
-	if packages != nil {
-		return []suite{moduleSuite("the packages", packages)}, nil
+// runTests runs the suites one after the other, so that none makes the host busy for another.
+func runTests(flags, packages []string) error {
+	passedFile := os.Getenv(passedVariable)
+	p, err := newPlanner(".", os.Getenv(since), passedFile)
+	if err := errors.Join(err, os.Unsetenv(passedVariable)); err != nil { // some tests run scripts/steps
+		return err
 	}
-	if quick {
-		return quickSuites(".")
-	}
-	omitted, err := unchanged(".", os.Getenv(since), rareTests())
+	suites, err := p.suites(flags, packages, passedFile != "")
 	if err != nil {
-		return nil, err
+		return err
 	}
-	for _, r := range omitted {
-		fmt.Printf("left to make release-check, because their folders have not changed: %s\n", r.name)
+	if len(suites) == 0 {
+		fmt.Println("no test is due")
+		return nil
 	}
-	if os.Getenv(afterQuick) != "" {
-		left, err := readSkips(skipsFile)
-		if err == nil && len(left) > 0 {
-			return fullSuites(left.without(omitted).selection(), omitted), nil
+	results := newTally(os.Stdout)
+	for _, s := range suites {
+		began := time.Now()
+		if err := s.run(flags, results); err != nil {
+			results.broken(fmt.Sprintf("%s: %v", s.name, err))
 		}
-		fmt.Println("make test has not said what it skipped, so all tests run")
+		results.print(fmt.Sprintf("%s: %.0f s\n", s.name, time.Since(began).Seconds()))
 	}
-	all, err := listPackages(".")
-	if err != nil {
-		return nil, err
+	if passedFile != "" && len(results.refused) == 0 {
+		depth := map[bool]string{true: quickly, false: fully}[slices.Contains(flags, "-short")]
+		err = appendLines(passedFile, results.passLines(depth, p.rows))
 	}
-	names := slices.DeleteFunc(all.names(), omitted.hasPackage)
-	return append(fullSuites(names, omitted), plantedSuite()), nil
+	if !results.summarize() {
+		return errors.Join(err, errors.New("the tests have not passed"))
+	}
+	return err
+}
+
+// suites is told whether it is one of the steps of the schedule, which has another for the planted bugs.
+func (p planner) suites(flags, packages []string, isStep bool) ([]suite, error) {
+	isShort := slices.Contains(flags, "-short")
+	switch {
+	case slices.Contains(flags, "-race"):
+		return p.raceSuites(isShort, packages), nil
+	case packages != nil:
+		return []suite{p.moduleSuite("the packages", packages)}, nil
+	case isShort:
+		return p.quickSuites(), nil
+	}
+	suites, err := p.fullSuites()
+	if !isStep {
+		suites = append(suites, p.plantedSuite())
+	}
+	return suites, err
 }

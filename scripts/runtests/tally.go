@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // outcome is how a test ended, in the words of go test -json.
@@ -34,14 +35,19 @@ type result struct {
 
 // tally collects the results of the suites.
 type tally struct {
+	mu      sync.Mutex // for calls that run side by side
 	out     io.Writer
 	results map[testID]result
 	errors  []string // of the go command; they are shown if no test has failed
 	refused []string // failures besides those of tests
 	busy    busyCount
+
+	passedPackages map[string]bool
 }
 
-func newTally(out io.Writer) *tally { return &tally{out: out, results: map[testID]result{}} }
+func newTally(out io.Writer) *tally {
+	return &tally{out: out, results: map[testID]result{}, passedPackages: map[string]bool{}}
+}
 
 func (t *tally) print(lines ...string) {
 	fmt.Fprint(t.out, strings.Join(lines, ""))

@@ -8,7 +8,7 @@ import (
 )
 
 // summary runs the tests of a small module with the real go command.
-func summary(t *testing.T, needs, tests string) (output string, ok bool) {
+func summary(t *testing.T, tests string) (output string, ok bool) {
 	t.Helper()
 	dir := t.TempDir()
 	for name, text := range map[string]string{"go.mod": "module m\n", "m_test.go": "package m\nimport \"testing\"\n" + tests} {
@@ -18,7 +18,7 @@ func summary(t *testing.T, needs, tests string) (output string, ok bool) {
 	}
 	var out strings.Builder
 	results := newTally(&out)
-	if err := (suite{dir: dir, command: []string{"test"}, args: []string{"."}, needs: needs}).run(nil, results); err != nil {
+	if err := (suite{dir: dir, command: []string{"test"}, calls: []call{{args: []string{"."}}}}).run(nil, results); err != nil {
 		results.broken(err.Error())
 	}
 	ok = results.summarize()
@@ -27,9 +27,9 @@ func summary(t *testing.T, needs, tests string) (output string, ok bool) {
 
 func TestSummary(t *testing.T) {
 	for name, c := range map[string]struct {
-		needs, tests string
-		ok           bool
-		want         []string
+		tests string
+		ok    bool
+		want  []string
 	}{
 		"skips are counted by their program": {tests: `import "os/exec"
 func TestA(t *testing.T) { t.Log("quiet") }
@@ -45,11 +45,11 @@ func TestB(t *testing.T) { t.Run("1", func(*testing.T) {}); t.Error("its own") }
 func TestA(t *testing.T) {}
 func TestB(t *testing.T) { println("last words"); os.Exit(3) }`, want: []string{"last words", "1 passed, 1 failed"}},
 		"a package that does not compile": {tests: `func TestA(t *testing.T) { x() }`, want: []string{"undefined: x", "0 passed, 1 failed"}},
-		"no test has run":                 {needs: "absent", tests: `func TestA(t *testing.T) { x() }`, want: []string{"1  absent", "0 passed, 0 failed, 1 skipped"}},
+		"no test has run":                 {tests: `func TestA(t *testing.T) { t.Skip("needs absent") }`, want: []string{"1  absent", "0 passed, 0 failed, 1 skipped"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			output, ok := summary(t, c.needs, c.tests)
+			output, ok := summary(t, c.tests)
 			if ok != c.ok || strings.Contains(output, "quiet") {
 				t.Errorf("success is %v, with:\n%s", ok, output)
 			}

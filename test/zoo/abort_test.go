@@ -49,6 +49,7 @@ func TestAbort(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	initdb, err := exec.LookPath(initdbPath())
 	if err != nil {
 		t.Skipf("%v: apt-get install postgresql", err)

@@ -19,6 +19,7 @@ func TestChecklist(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	z := newZoo(t)
 	if *checklistFlag {
 		runEach(t, servicesOf(choose(t)), 2*runtime.GOMAXPROCS(0), z.compareChecklist)

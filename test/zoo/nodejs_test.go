@@ -55,6 +55,7 @@ func TestZoo_NodeJS(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	builds := buildsOfNode()
 	if len(builds) == 0 {
 		t.Skip("needs node")

@@ -27,6 +27,7 @@ timeline:
 }
 
 func TestZoo_StartUpJob(t *testing.T) {
+	t.Parallel()
 	server := combination{style: "tidies", reaction: "reconnects", suite: "fresh", load: "suite", check: "none", recovery: "3s"}
 	sound := pass("the job has run beside the load, which has not caused it")
 	t.Run("the scenario waits", func(t *testing.T) {
@@ -37,6 +38,7 @@ func TestZoo_StartUpJob(t *testing.T) {
 
 // No check of the shop sees these failures. Only the rule for recovery does.
 func TestZoo_Recovery(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		combination
 		action string

@@ -13,6 +13,7 @@ func TestSelection(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	const chosen, twice = `"$WHITEWATER_TEST"`, "want 1 charge, got 2"
 	harness := harnessPath(t)
 	program := buildProgram(t, "till")

@@ -54,6 +54,7 @@ func TestTicks(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	harness := harnessPath(t)
 	program := buildProgram(t, "till")
 	for _, list := range tillLists() {

@@ -74,9 +74,10 @@ lint: export GOGC = 400
 lint: ## check the format, run vet (with planted bugs too) and the linters, compare the API with the releases, and look for known vulnerabilities; NEWEST=1: only with the newest release
 	@test -z "$$($(TOOL) gofumpt -l .)" || { $(TOOL) gofumpt -l .; echo 'run make fmt'; exit 1; }
 	$(GO) vet ./... && $(GO) vet -C deploy/grafana/generate ./... && $(GO) vet -C test/browser ./... && $(GO) vet -C test/monitoring ./...
+	$(GO) vet -C bench $(OWN_BENCHMARKS)
 	$(GO) run ./mutants/overlay vet ./pkg/raft/... ./pkg/kv ./cmd/raftnode
 	$(TOOL) staticcheck ./...
-	staticcheck=$$($(TOOL) -n staticcheck) && cd test/monitoring && "$$staticcheck" ./...
+	staticcheck=$$($(TOOL) -n staticcheck) && (cd test/monitoring && "$$staticcheck" ./...) && cd bench && "$$staticcheck" $(OWN_BENCHMARKS)
 	scripts/lint-new
 	$(GO) test -vet=off -modfile=tools.mod ./scripts/apicheck
 	@$(MAKE) --no-print-directory apicheck

@@ -5,6 +5,8 @@ import (
 	"io"
 	"math"
 	"strings"
+
+	"whitewater/bench/tabulate"
 )
 
 // The systems and subjects that goals name.
@@ -35,7 +37,7 @@ func rateGoals(network, libraries *results) []goal {
 		for i, width := range widths {
 			load := Load{Reads: reads, Clients: width}
 			subject := fmt.Sprintf("%v: %s", load, perSecond)
-			ratio := median(all.ratios(subject, all.of(subject, system)))
+			ratio := tabulate.Median(all.ratios(subject, all.of(subject, system)))
 			goals = append(goals, goal{name: fmt.Sprintf("%s: %v", system, load), measured: ratio, limit: limits[i]})
 		}
 	}
@@ -50,13 +52,13 @@ func rateGoals(network, libraries *results) []goal {
 // otherGoals returns the goals for times, and for many keys. They are for the client protocol.
 func otherGoals(machine, network, long *results) []goal {
 	manyKeys := keysRatio(1_000_000, 10_000)
-	oneClient := median(network.of("writes, 1 client: p50, ms", byProtocol)) / median(machine.of(theFloor, theMachine))
+	oneClient := tabulate.Median(network.of("writes, 1 client: p50, ms", byProtocol)) / tabulate.Median(machine.of(theFloor, theMachine))
 	return []goal{
 		{"writes, 1 client: p50, of the floor", oneClient, 2, true},
-		{manyKeys, median(long.of(manyKeys, byProtocol)), 0.9, false},
-		{firstWrite, median(network.of(firstWrite, byProtocol)), 150, true},
-		{afterKill, median(network.of(afterKill, byProtocol)), 30, true},
-		{"freezing the leader to the next write, of etcd's", median(network.ratios(afterFreeze, network.of(afterFreeze, byProtocol))), 0.8, true},
+		{manyKeys, tabulate.Median(long.of(manyKeys, byProtocol)), 0.9, false},
+		{firstWrite, tabulate.Median(network.of(firstWrite, byProtocol)), 150, true},
+		{afterKill, tabulate.Median(network.of(afterKill, byProtocol)), 30, true},
+		{"freezing the leader to the next write, of etcd's", tabulate.Median(network.ratios(afterFreeze, network.of(afterFreeze, byProtocol))), 0.8, true},
 	}
 }
 

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"whitewater/bench/tabulate"
 )
 
 func TestGoals(t *testing.T) {
@@ -19,7 +21,7 @@ func TestGoals(t *testing.T) {
 	for system, rate := range map[string]float64{byProtocol: 350, byHTTP: 150, "etcd": 100} {
 		network.add("writes, 64 clients: per second", system, rate)
 	}
-	network.add("writes, 1 client: p50, ms", byProtocol, 4*median(machine.of(theFloor, theMachine)))
+	network.add("writes, 1 client: p50, ms", byProtocol, 4*tabulate.Median(machine.of(theFloor, theMachine)))
 	network.add(afterKill, byProtocol, 20)
 	network.add(afterFreeze, byProtocol, 900)
 	network.add(afterFreeze, "etcd", 1000)

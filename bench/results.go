@@ -3,9 +3,10 @@ package main
 import (
 	"fmt"
 	"io"
-	"math"
 	"slices"
 	"strings"
+
+	"whitewater/bench/tabulate"
 )
 
 // perSecond is the suffix of the subjects for which a higher value is better.
@@ -51,26 +52,24 @@ func (r *results) print(out io.Writer) error {
 	if len(r.peers) == 1 {
 		best = r.peers[0]
 	}
-	header, line := "| |", "| --- |"
+	head := []string{""}
 	for _, system := range r.systems {
-		header += " " + system + " |"
-		line += " --- |"
+		head = append(head, system)
 		if !slices.Contains(r.peers, system) {
-			header += " of " + best + "'s |"
-			line += " --- |"
+			head = append(head, "of "+best+"'s")
 		}
 	}
-	text := header + "\n" + line + "\n"
+	text := tabulate.Head(head...)
 	for _, subject := range r.subjects {
-		text += "| " + subject + " |"
+		row := []string{subject}
 		for _, system := range r.systems {
 			values := r.of(subject, system)
-			text += fmt.Sprintf(" %s (%s-%s) |", number(median(values)), number(slices.Min(values)), number(slices.Max(values)))
+			row = append(row, fmt.Sprintf("%s (%s-%s)", number(tabulate.Median(values)), number(slices.Min(values)), number(slices.Max(values))))
 			if !slices.Contains(r.peers, system) {
-				text += fmt.Sprintf(" %.2f |", median(r.ratios(subject, values)))
+				row = append(row, fmt.Sprintf("%.2f", tabulate.Median(r.ratios(subject, values))))
 			}
 		}
-		text += "\n"
+		text += tabulate.Row(row...)
 	}
 	_, err := io.WriteString(out, text+"\n")
 	return err
@@ -95,15 +94,6 @@ func (r *results) ratios(subject string, values []float64) []float64 {
 		}
 	}
 	return all
-}
-
-// median returns NaN if there are no values.
-func median(values []float64) float64 {
-	if len(values) == 0 {
-		return math.NaN()
-	}
-	sorted := slices.Sorted(slices.Values(values))
-	return sorted[len(sorted)/2]
 }
 
 // number formats a value with two decimals below 1, with one below 10, and otherwise with none.

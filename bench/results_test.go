@@ -24,7 +24,7 @@ func TestResults_Print(t *testing.T) {
 	if err := r.print(&text); err != nil {
 		t.Fatal(err)
 	}
-	want := "| | ours | of the better peer's | peer | other |\n| --- | --- | --- | --- | --- |\n" +
+	want := "|  | ours | of the better peer's | peer | other |\n| --- | --- | --- | --- | --- |\n" +
 		"| writes: per second | 300 (200-600) | 2.00 | 200 (100-300) | 50 (50-50) |\n" +
 		"| p50, ms | 2.0 (1.0-3.0) | 0.50 | 4.0 (4.0-4.0) | 8.0 (8.0-8.0) |\n\n"
 	if text.String() != want {

@@ -82,7 +82,7 @@ var readSources = sync.OnceValues(func() (all []source, err error) {
 
 // TestWalls_NoPlantedBugs: the source does not mention the bugs that are planted to test the checks. The harness may: it runs them.
 func TestWalls_NoPlantedBugs(t *testing.T) {
-	mayPlant := []string{"mutants", "scenarios", "cmd/harness", "pkg/harness", "internal/cluster", "internal/report", "internal/system", "internal/plan", "internal/runner", "internal/launch", "scripts/benchhunt", "scripts/runtests"}
+	mayPlant := []string{"mutants", "scenarios", "cmd/harness", "pkg/harness", "internal/cluster", "internal/report", "internal/system", "internal/plan", "internal/runner", "internal/launch", "bench/benchhunt", "scripts/runtests"}
 	for _, s := range sources(t) {
 		if s.isTest() || slices.ContainsFunc(mayPlant, func(dir string) bool { return within(s.dir(), dir) }) {
 			continue

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"whitewater/bench/tabulate"
 	"whitewater/pkg/wire"
 )
 
@@ -92,7 +93,7 @@ func (t *target) pingPong() (map[string]float64, error) {
 		}
 		trips = append(trips, float64(time.Since(start).Nanoseconds())/1e3)
 	}
-	return map[string]float64{roundTrip: median(trips)}, nil
+	return map[string]float64{roundTrip: tabulate.Median(trips)}, nil
 }
 
 // bulk sends bytes until the upstream confirms all of them.

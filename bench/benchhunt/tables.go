@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"whitewater/bench/tabulate"
 )
 
 // tables returns the results as Markdown, with a section for each row that has any.
@@ -30,19 +32,6 @@ func tables(all []result) string {
 	return b.String()
 }
 
-func writeLine(b *strings.Builder, cells ...string) {
-	plain := strings.NewReplacer("|", `\|`, "\n", " ", "<", `\<`)
-	for _, text := range cells {
-		fmt.Fprintf(b, "| %s ", plain.Replace(text))
-	}
-	b.WriteString("|\n")
-}
-
-func writeHead(b *strings.Builder, cells ...string) {
-	writeLine(b, cells...)
-	writeLine(b, slices.Repeat([]string{"---"}, len(cells))...)
-}
-
 // bySeed writes a table with a line for each bug and a column for each seed.
 func bySeed(b *strings.Builder, row []result, text func(result) string) {
 	var names []string
@@ -57,7 +46,7 @@ func bySeed(b *strings.Builder, row []result, text func(result) string) {
 	for _, seed := range seeds {
 		head = append(head, fmt.Sprint("seed ", seed))
 	}
-	writeHead(b, head...)
+	b.WriteString(tabulate.Head(head...))
 	for _, name := range slices.Compact(names) {
 		line := make([]string, len(seeds))
 		for column, seed := range seeds {
@@ -65,7 +54,7 @@ func bySeed(b *strings.Builder, row []result, text func(result) string) {
 				line[column] = text(row[i])
 			}
 		}
-		writeLine(b, append([]string{name}, line...)...)
+		b.WriteString(tabulate.Row(append([]string{name}, line...)...))
 	}
 	b.WriteString("\n")
 }
@@ -73,9 +62,9 @@ func bySeed(b *strings.Builder, row []result, text func(result) string) {
 // byHunt writes a table with a line for each hunt.
 func byHunt(b *strings.Builder, row []result) {
 	slices.SortStableFunc(row, func(x, y result) int { return strings.Compare(x.Name, y.Name) })
-	writeHead(b, "system", "version", "seed", "limit", "first failure", "runs", "unknown", "failures")
+	b.WriteString(tabulate.Head("system", "version", "seed", "limit", "first failure", "runs", "unknown", "failures"))
 	for _, r := range row {
-		writeLine(b, r.Name, r.Version, fmt.Sprint(r.Seed), secondsText(r.Limit), r.timeText(), fmt.Sprint(r.Runs), fmt.Sprint(r.Unknown), r.failuresText())
+		b.WriteString(tabulate.Row(r.Name, r.Version, fmt.Sprint(r.Seed), secondsText(r.Limit), r.timeText(), fmt.Sprint(r.Runs), fmt.Sprint(r.Unknown), r.failuresText()))
 	}
 	b.WriteString("\n")
 }
@@ -139,7 +128,7 @@ func foundText(row []result) string {
 		limit = secondsText(slices.Min(limits)) + " to " + limit
 	}
 	return fmt.Sprintf("Found in %d of %d hunts, and %d of %d bugs with every seed. Median %s; a miss counts as the limit of %s.",
-		hunts, len(row), bugs, len(always), secondsText(median(times)), limit)
+		hunts, len(row), bugs, len(always), secondsText(tabulate.Median(times)), limit)
 }
 
 // comparedText compares the cells of a row with those of rowPlanted. Both times of a pair are cut off at the shorter of their limits.
@@ -157,7 +146,7 @@ func comparedText(row, all []result) string {
 		return ""
 	}
 	return fmt.Sprintf(" In %d pairs with %s, this row took %.2f times as long in all; the median ratio is %.2f.",
-		len(ratios), rowPlanted, sum/plantedSum, median(ratios))
+		len(ratios), rowPlanted, sum/plantedSum, tabulate.Median(ratios))
 }
 
 // smallText sums up rowShrunk.
@@ -178,9 +167,4 @@ func smallText(row []result) string {
 	}
 	return fmt.Sprintf("Of %d failures, %d shrank to at most %d faults. %d of these fail in at least %d0 %% of their runs.",
 		failures, small, maxFaults, reliable, minFailedOfTen)
-}
-
-func median(values []float64) float64 {
-	sorted := slices.Sorted(slices.Values(values))
-	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }

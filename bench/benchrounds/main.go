@@ -7,11 +7,12 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"strings"
 	"syscall"
 	"time"
 
 	"github.com/spf13/pflag"
+
+	"whitewater/bench/tabulate"
 )
 
 // options are the flags.
@@ -107,13 +108,13 @@ func (o options) measure(ctx context.Context, harness, out string) (column []fig
 }
 
 func table(harnesses []string, columns [][]figure) string {
-	text := "| what | " + strings.Join(harnesses, " | ") + " |\n" + strings.Repeat("| --- ", 1+len(columns)) + "|\n"
+	text := tabulate.Head(append([]string{"what"}, harnesses...)...)
 	for i, first := range columns[0] {
-		text += "| " + first.what
+		row := []string{first.what}
 		for _, column := range columns {
-			text += " | " + column[i].value
+			row = append(row, column[i].value)
 		}
-		text += " |\n"
+		text += tabulate.Row(row...)
 	}
 	return text
 }

@@ -115,7 +115,8 @@ func (s *starts) take(isIdle, isUrgent bool, left time.Duration) *turn {
 	fitsBeside := s.busy != nil && isLastSeen && float64(s.starting+1)*s.firstShare <= mostShares
 	fits := s.starting == 0 || fitsBeside
 	isCrowded := s.staysBusy && float64(s.starting+s.running+1)*max(s.firstShare, s.share) > mostSlowdown
-	hasRoom := s.cost > 0 && fits && (isUrgent || (!isCrowded && isIdle && left > leastStarts*s.cost))
+	isWorthIt := !isCrowded && isIdle && left > leastStarts*s.cost
+	hasRoom := s.cost > 0 && fits && (isUrgent || isWorthIt)
 	if !isAlone && !isCheap && !hasRoom {
 		return nil
 	}

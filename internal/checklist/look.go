@@ -57,7 +57,7 @@ func (l *List) survey(folder *runfolder.Folder, commands runfolder.Commands) (su
 		if x.Suite && x.Kind == runfolder.First {
 			source.Since = x.From
 		}
-		if x.Suite && x.Test == "" && !x.Kind.IsLast() && x.To != 0 {
+		if isWholeSuite(x) && !x.Kind.IsLast() && x.To != 0 {
 			source.Passes++
 		}
 	}
@@ -75,6 +75,8 @@ func servicesOf(sys *system.System) func(node string) string {
 	}
 }
 
+func isWholeSuite(x runfolder.Execution) bool { return x.Suite && x.Test == "" }
+
 func ranNoTest(commands runfolder.Commands) bool {
 	isEmpty := func(x runfolder.Execution) bool { return x.Seen.IsEmpty }
 	hasTests := func(x runfolder.Execution) bool {
@@ -91,7 +93,7 @@ func baselineOf(sys *system.System, commands runfolder.Commands) (runs []survey.
 		return nil
 	}
 	for n, x := range commands.Executions {
-		if !x.Suite || x.Test != "" || x.Outcome != runfolder.Succeeded || len(runs) > most {
+		if !isWholeSuite(x) || x.Outcome != runfolder.Succeeded || len(runs) > most {
 			continue
 		}
 		run := survey.Span{From: x.From, To: math.MaxInt64}

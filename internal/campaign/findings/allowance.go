@@ -56,7 +56,8 @@ func (k *Keeper) allowanceOf(f huntfolder.Failure) time.Time {
 	last, waiting := own, 1
 	for _, other := range k.failures {
 		printed, isNew := k.printedAt[other.Cause]
-		if isNew && other.Cause != f.Cause && (k.needsControl(other) || k.needsShrinking(other)) {
+		waits := k.needsControl(other) || k.needsShrinking(other)
+		if isNew && waits && other.Cause != f.Cause {
 			last = printed.Add(k.o.ShrinkFor) // they are in the order in which they were found
 			waiting++
 		}

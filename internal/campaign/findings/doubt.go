@@ -47,7 +47,8 @@ func (k *Keeper) NoteDoubts(run *huntfolder.Run, ran trial.Case, p *plan.Plan, i
 			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: k.recurrenceOf(d),
 			OutOfTime: k.recurrenceOf(d) == runfolder.NotRepeated && (isOutOfTime || d.Recurred > 0),
 		})
-		if kept || d.Outcome() != runfolder.Recurs || k.lists(d) || len(k.doubted) >= MaxCauses {
+		recursAnew := d.Outcome() == runfolder.Recurs && !k.lists(d)
+		if kept || !recursAnew || len(k.doubted) >= MaxCauses {
 			continue
 		}
 		f.Run, f.At = run.Number, run.At

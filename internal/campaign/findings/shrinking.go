@@ -29,7 +29,8 @@ func (k *Keeper) shrink(ctx context.Context, i int) error {
 		return err
 	}
 	result, shrinkErr := k.reduce(ctx, f, p, k.outcomeOf(first, f, first.Folder), k.endOfShrinking(f), nil)
-	if f.Control != nil && f.Control.Outcome != runfolder.WithoutFaults && result.Plan != p && shrink.Faults(result.Plan) == 0 {
+	needsNoFault := result.Plan != p && shrink.Faults(result.Plan) == 0
+	if needsNoFault && f.Control != nil && f.Control.Outcome != runfolder.WithoutFaults {
 		f.Control = nil // the failure is so rare that the control run has missed it
 	}
 	if shrinkErr == nil {

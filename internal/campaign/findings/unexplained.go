@@ -50,7 +50,8 @@ func (k *Keeper) explain(run *huntfolder.Run, p *plan.Plan, result runfolder.Res
 	} else if byFaults >= 0 && !k.isKnown(k.failures[byFaults]) { // a known failure must not hide a new message
 		run.CountUnder(k.failures[byFaults])
 	}
-	if byFaults >= 0 || first.InVain >= most || k.unexplained != nil || k.o.ShrinkFor == 0 || len(k.failures) >= MaxCauses {
+	hasRoom := k.unexplained == nil && k.o.ShrinkFor > 0 && len(k.failures) < MaxCauses
+	if byFaults >= 0 || first.InVain >= most || !hasRoom {
 		return nil
 	}
 	k.unexplained = &unexplained{run: *run, cause: first.Cause, plan: p, outcome: outcome}

@@ -37,7 +37,9 @@ type Attempt struct {
 // IsHidden reports whether the client was told of success, an effect was not done as often as usual, and no test has noticed.
 func (a Attempt) IsHidden() bool {
 	e := a.Evidence
-	return a.Standing == Survived && a.Tests == "" && e.IsMasked && e.IsWrite && e.Usual > 0 && e.Done != e.Usual
+	isLostOrDoubled := e.IsWrite && e.Usual > 0 && e.Done != e.Usual
+	isUnnoticed := a.Standing == Survived && a.Tests == "" && e.IsMasked
+	return isLostOrDoubled && isUnnoticed
 }
 
 // Pick is an occurrence of a site: the nth in a test, or in the whole suite.

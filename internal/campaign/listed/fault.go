@@ -111,16 +111,18 @@ func (f Fault) Repeats(other Fault) bool {
 		}
 		return f.Name()
 	}
-	a, b := f.Aim, other.Aim
 	isSameWork := f.Writes == other.Writes || !f.IsAtVariant() || !other.IsAtVariant()
-	return a.From == b.From && a.To == b.To && a.Name == b.Name && isSameWork && class(f) == class(other)
+	return f.isAt(other.Aim) && isSameWork && class(f) == class(other)
 }
 
 // LeavesAs reports whether the fault and another fault both break the same request, and on the same side of its work.
 func (f Fault) LeavesAs(other request.Aim) bool {
-	own := f.Aim
-	isSameRequest := own.From == other.From && own.To == other.To && own.Name == other.Name
-	return isSameRequest && own.Then.Breaks() && other.Then.Breaks() && own.Then.AtReply() == other.Then.AtReply()
+	doBothBreak := f.Aim.Then.Breaks() && other.Then.Breaks()
+	return f.isAt(other) && doBothBreak && f.Aim.Then.AtReply() == other.Then.AtReply()
+}
+
+func (f Fault) isAt(a request.Aim) bool {
+	return f.Aim.From == a.From && f.Aim.To == a.To && f.Aim.Name == a.Name
 }
 
 // IsAttempt reports whether the fault meets one run of the suite. Any other meets the load as it runs.

@@ -27,7 +27,7 @@ func (d *Driver) IsSearching() bool {
 }
 
 func (d *Driver) hasOvertimeFor(t *task) bool {
-	isSought := t.part > 0 && t.search != nil && !t.search.isOfWarning() && time.Since(t.search.since) < d.o.HalveFor
+	isSought := t.part > 0 && t.isSoughtForFailure() && time.Since(t.search.since) < d.o.HalveFor
 	return isSought || t.wrong != nil
 }
 
@@ -39,7 +39,8 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 		if t.isBusy() && t.wrong != nil {
 			confirming = append(confirming, t)
 		}
-		if t.part > 0 && !t.isBusy() && (!terms.IsLate || d.hasOvertimeFor(t)) {
+		hasTime := !terms.IsLate || d.hasOvertimeFor(t)
+		if t.part > 0 && !t.isBusy() && hasTime {
 			parts[t.part] = append(parts[t.part], t)
 		}
 	}
@@ -67,16 +68,14 @@ func (d *Driver) waiting(terms Terms) (all []*task) {
 		return nil
 	}
 	for t := range d.openTasks() {
-		if !t.isBusy() && t.part == 0 && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
+		if t.isFree() && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
 			all = append(all, t)
 		}
 	}
 	return all
 }
 
-func (d *Driver) isNewlyWrong(t *task) bool {
-	return t.isOpen() && t.wrong != nil && !d.o.IsKnown(*t.wrong)
-}
+func (d *Driver) isNewlyWrong(t *task) bool { return t.isUnconfirmed() && !d.o.IsKnown(*t.wrong) }
 
 // hasLead reports whether something new has failed whose fault is yet to be confirmed.
 func (d *Driver) hasLead() bool {
@@ -102,8 +101,9 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 		special = slices.DeleteFunc(special, func(t *task) bool { return t.entry.Kind == listed.Forgotten })
 	}
 	first := all[0]
+	triesAll := !d.o.MayStayOpen && !d.o.First
 	switch {
-	case len(special) > 0 && !d.o.MayStayOpen && !d.o.First && len(d.copies) > 0:
+	case triesAll && len(special) > 0 && len(d.copies) > 0:
 		first = special[len(special)-1]
 	case !first.needsNewSystem() && !d.isWorthAStart(all, terms):
 		return nil

@@ -180,14 +180,15 @@ func (c *Copy) IsChecking() bool { return c.isChecking }
 // SearchBegan returns when the failure was found that a new copy searches for; zero: there is none.
 func (c *Copy) SearchBegan() time.Time {
 	t := c.round[0].task
-	if !c.isOfPart || t.wrong != nil || t.search == nil || t.search.isOfWarning() {
+	if !c.isOfPart || t.wrong != nil || !t.isSoughtForFailure() {
 		return time.Time{}
 	}
 	return t.search.since
 }
 
 func (c *Copy) isInLastRound() bool {
-	return c.isRetiring || c.isAlone || c.d.hasOneRound || c.bytes > mostBytes || len(c.plan.Timeline) > mostSteps*max(1, c.d.o.TestsPerSuite/4)
+	isLong := c.bytes > mostBytes || len(c.plan.Timeline) > mostSteps*max(1, c.d.o.TestsPerSuite/4)
+	return c.isRetiring || c.isAlone || c.d.hasOneRound || isLong
 }
 
 // Continue is called when the copy has carried out its steps. It returns the plan with more, or unchanged for the checks of the round, or nil.
@@ -202,7 +203,8 @@ func (c *Copy) Continue(look Look, terms Terms) (*plan.Plan, error) {
 		c.isRetiring = true
 		return nil, nil
 	}
-	if next := c.following(tasksOf(c.round), terms); len(next) > 0 && !c.isOfPart && !c.isStuck() && c.bytes <= mostBytes {
+	takesMore := !c.isOfPart && !c.isStuck() && c.bytes <= mostBytes
+	if next := c.following(tasksOf(c.round), terms); len(next) > 0 && takesMore {
 		return c.grow(c.d.stepsOf(c.takeSeveral(next, terms), terms.Timing))
 	}
 	if c.isInLastRound() || len(c.following(nil, terms)) == 0 {
@@ -220,6 +222,11 @@ func (c *Copy) mustMakeRoom(terms Terms) bool {
 }
 
 func (c *Copy) isStuck() bool { return slices.ContainsFunc(c.round, (*try).isStuck) }
+
+// provesNothing reports whether its attempt has ended without a hit, or without a verdict.
+func (one *try) provesNothing() bool {
+	return one.judged != nil && (one.judged.Outcome == attempt.Missed || one.judged.Outcome == attempt.Undecided)
+}
 
 func (one *try) isStuck() bool { return one.judged != nil && one.judged.IsStuck }
 
@@ -286,7 +293,7 @@ func (c *Copy) readAttempts(look Look) {
 func (c *Copy) handOn(one *try, faults []check.Fault) {
 	t := one.task
 	one.isHandedOn = true
-	if slices.ContainsFunc(t.entry.tasks, func(other *task) bool { return other != t && other.isOpen() && other.wrong != nil }) && t.part == 0 {
+	if slices.ContainsFunc(t.entry.tasks, func(other *task) bool { return other != t && other.isUnconfirmed() }) && t.part == 0 {
 		t.release()
 		return
 	}

@@ -163,8 +163,8 @@ func (d *Driver) Close() error {
 	for _, e := range d.entries {
 		e.wasTried = false
 		o := e.outcomeSoFar()
-		isWorthKeeping := o.IsPartial || o.InDoubt || (o.Standing != listed.Untried && d.o.MayStayOpen) // a hunt passes without the other sites
-		if e.isOpen() && isWorthKeeping {
+		countsAsItIs := d.o.MayStayOpen && o.Standing != listed.Untried // a hunt passes without the other sites
+		if e.isOpen() && (o.IsPartial || o.InDoubt || countsAsItIs) {
 			e.set(o)
 			e.IsPartial = true
 		}

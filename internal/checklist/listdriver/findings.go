@@ -17,7 +17,7 @@ import (
 
 // tracedTo returns a symptom that has shown after a try, with its origin.
 func tracedTo(one *try, s trial.Symptom) trial.Symptom {
-	if a := one.judged; a != nil && one.isOdd() && len(a.Failures) > 0 && s.Check == plan.FindCommand {
+	if a := one.judged; one.isOdd() && len(a.Failures) > 0 && s.Check == plan.FindCommand {
 		f := a.Failures[0]
 		s.Origin = attempt.Origin{
 			Failed: cmp.Or(f.Test, f.Gist()), Place: cmp.Or(one.Aim.From, one.Service),
@@ -43,7 +43,8 @@ func isFindingOf(o listed.Result, s trial.Symptom) bool {
 
 // isTwinOf reports whether two tasks wait to have the same wrong result confirmed.
 func (t *task) isTwinOf(other *task) bool {
-	return t != other && t.wrong != nil && other.wrong != nil && trial.SameFailure(*t.wrong, other.wrong.Identity)
+	areBothWrong := t.wrong != nil && other.wrong != nil
+	return t != other && areBothWrong && trial.SameFailure(*t.wrong, other.wrong.Identity)
 }
 
 // news returns the symptoms that the user does not know.

@@ -124,7 +124,8 @@ func (d *Driver) explain(s *search, symptoms []trial.Symptom, isNewFailure bool)
 	for ; s != nil; s = s.whole {
 		isCovered := isNewFailure || !d.hasNewFailure(s)
 		isSame := showsAgain(symptoms, s.symptoms) || (trial.HasOnlyStayedBroken(symptoms) && trial.HasOnlyStayedBroken(s.symptoms))
-		s.isExplained = s.isExplained || s.isOfWarning() || (isCovered && isSame)
+		isSettled := s.isOfWarning() || (isCovered && isSame)
+		s.isExplained = s.isExplained || isSettled
 	}
 }
 
@@ -137,7 +138,7 @@ func showsAgain(now, before []trial.Symptom) bool {
 // closeSearches ends those that are explained or have no suspect left, or else all.
 func (d *Driver) closeSearches(all bool) (err error) {
 	for _, s := range slices.Backward(slices.Clone(d.searches)) { // a half is smaller, and so the better example
-		isUnconfirmed := func(one *try) bool { return one.isHandedOn && one.task.isOpen() && one.task.wrong != nil }
+		isUnconfirmed := func(one *try) bool { return one.isHandedOn && one.task.isUnconfirmed() }
 		isOpen := slices.ContainsFunc(s.tasks, (*task).isOpen) || slices.ContainsFunc(s.round.round, isUnconfirmed)
 		s.isExplained = s.isExplained || s.round.hasFinding()
 		if isOpen && !s.isExplained && !all {
@@ -187,7 +188,8 @@ func (d *Driver) closeUnexplained(s *search, isCutShort bool) (err error) {
 			r.checks.Warnings = slices.Insert(r.checks.Warnings, 0, runfolder.Warning{Check: f.Check, Text: text, When: f.When})
 		}
 	}
-	if isWorthALook && len(s.tasks) == 1 && s.tasks[0].Standing == listed.Survived && !r.hadWrongResult() {
+	hasSurvivedAlone := len(s.tasks) == 1 && s.tasks[0].Standing == listed.Survived
+	if isWorthALook && hasSurvivedAlone && !r.hadWrongResult() {
 		err = r.warn(s.suspects[0], s.text+"; that did not recur on a new system")
 		r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, mayHaveFault)
 	}

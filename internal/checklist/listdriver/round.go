@@ -86,7 +86,8 @@ func withoutAttempts(look Look) runfolder.Result {
 func shownAt(result runfolder.Result) int64 {
 	shown := int64(math.MaxInt64)
 	for _, f := range result.Findings {
-		if f.When != 0 && f.Verdict == result.Verdict && (f.Verdict == check.Fail || runfolder.IsDoubt(f)) {
+		isFailure := f.Verdict == check.Fail || runfolder.IsDoubt(f)
+		if isFailure && f.When != 0 && f.Verdict == result.Verdict {
 			shown = min(shown, max(f.When, f.Seen))
 		}
 	}
@@ -127,16 +128,18 @@ func (c *Copy) End(run Ended, look Look, timing Timing) error {
 func (r *round) conclude() error {
 	r.soften()
 	isInDoubt := runfolder.KindOfUnknown(r.checks) == runfolder.InDoubt
-	hasGoneWrong := r.checks.Verdict == check.Fail || (isInDoubt && !r.checks.Starved && !judge.NeedsLongerWatch(r.checks))
+	isDoubtOfSystem := isInDoubt && !r.checks.Starved && !judge.NeedsLongerWatch(r.checks)
+	hasGoneWrong := r.checks.Verdict == check.Fail || isDoubtOfSystem
+	hasOwnFailure := r.checks.Verdict == check.Fail && len(r.acted) > 0 && !r.hasFinding()
 	switch {
 	case r.isAlone && r.d.hasFailed(r.round[0]):
 		return r.confirm()
-	case r.isAlone && (r.checks.Verdict == check.Pass || r.onlyTest != "") && r.round[0].task.wrong != nil && r.round[0].task.tries == 0: // it may need a race
+	case r.mayNeedRace():
 		r.round[0].task.retry(listed.Result{})
 		return r.run.Discard()
 	case r.checks.Verdict == check.Pass:
 		return r.concludePassed()
-	case r.hadWrongResult() && (r.checks.Verdict != check.Fail || len(r.acted) == 0 || r.hasFinding()):
+	case r.hadWrongResult() && !hasOwnFailure:
 		releaseAll(r.acted, r.others)
 		return r.run.Discard()
 	case hasGoneWrong && len(r.acted) > 0 && r.isAlone:
@@ -146,6 +149,12 @@ func (r *round) conclude() error {
 		return r.searchFailure()
 	}
 	return r.concludeUnjudged(hasGoneWrong || isInDoubt || trial.FailedToStart(r.checks))
+}
+
+// mayNeedRace reports whether a wrong result did not recur in its first try on a new system.
+func (r *round) mayNeedRace() bool {
+	isFirstTry := r.isAlone && r.round[0].task.wrong != nil && r.round[0].task.tries == 0
+	return isFirstTry && (r.checks.Verdict == check.Pass || r.onlyTest != "")
 }
 
 // concludeUnjudged takes a round that proves nothing, or that has gone wrong before its faults.
@@ -176,12 +185,13 @@ func releaseAll(lists ...[]*try) {
 // survive concludes the tries of a round that has passed.
 func (r *round) survive() {
 	for _, one := range slices.Concat(r.acted, r.others) {
+		hasMetWholeSuite := one.Test != "" && one.judged != nil && one.judged.Test == ""
 		switch {
 		case r.wasStuckBefore(one):
 			one.task.release()
 		case one.judged != nil && one.judged.Outcome == attempt.Undecided:
 			one.task.retry(listed.Result{Standing: listed.Unjudged, Text: "the suite did not pass between its runs with this fault: raise `recovery`"})
-		case one.judged != nil && one.judged.Test == "" && one.Test != "" && one.Nth != one.task.pick().InSuite: // it has hit another test
+		case hasMetWholeSuite && one.Nth != one.task.pick().InSuite: // it has hit another test
 			one.task.needsSuite = true
 			one.task.release()
 		case !slices.ContainsFunc(r.Faults, one.IsMadeBy), one.IsAttempt() && (one.judged == nil || one.judged.Outcome == attempt.Missed):
@@ -194,7 +204,7 @@ func (r *round) survive() {
 
 // wasStuckBefore reports whether an earlier fault of the round may have kept the attempt of a try from getting anywhere.
 func (r *round) wasStuckBefore(one *try) bool {
-	if !one.isStuck() || (one.judged.Outcome != attempt.Missed && one.judged.Outcome != attempt.Undecided) {
+	if !one.isStuck() || !one.provesNothing() {
 		return false
 	}
 	hasHit := slices.ContainsFunc(one.judged.Runs, func(run attempt.Run) bool { return run.Hit && run.AfterPass })

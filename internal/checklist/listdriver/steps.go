@@ -56,7 +56,8 @@ func (t *try) IsBehind(f check.Fault) bool {
 // IsMadeBy reports whether a fault is all that the try should make.
 func (t *try) IsMadeBy(f check.Fault) bool {
 	isWhole := t.Kind != listed.Series || f.Effect[stage.EffectHits] >= leastOfSeries
-	return t.IsBehind(f) && isWhole && (t.After == nil || f.Request.Rule < t.Rules())
+	isOnlyFirst := t.After != nil && f.Request != nil && f.Request.Rule >= t.Rules()
+	return t.IsBehind(f) && isWhole && !isOnlyFirst
 }
 
 // Calm returns the steps that let the load run for some time before the first fault of a run.

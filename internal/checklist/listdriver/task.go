@@ -192,7 +192,8 @@ func (t *task) pick() listed.Pick {
 }
 
 func (t *task) isQuick() bool {
-	return t.pick().Test != "" && t.part == 0 && !t.entry.Kind.IsSlow() && !t.entry.Kind.Waits()
+	takesSeconds := t.entry.Kind.IsSlow() || t.entry.Kind.Waits()
+	return t.pick().Test != "" && t.part == 0 && !takesSeconds
 }
 
 // cost estimates how long the task takes.
@@ -207,6 +208,13 @@ func (t *task) isOpen() bool { return t.Standing == listed.Untried && t.entry.is
 
 func (t *task) isBusy() bool { return t.state != inNoRound }
 
+// isFree reports whether the task is in no round, and no suspect.
+func (t *task) isFree() bool { return !t.isBusy() && t.part == 0 }
+
+func (t *task) isUnconfirmed() bool { return t.isOpen() && t.wrong != nil }
+
+func (t *task) isSoughtForFailure() bool { return t.search != nil && !t.search.isOfWarning() }
+
 func (t *task) isToBeMade() bool { return t.isOpen() && t.state != made }
 
 // addRepeats adds the tasks that the evidence of this one calls for. Of the tests that cause a request, only some check what became of it.
@@ -217,7 +225,8 @@ func (t *task) addRepeats() {
 			e.add(site, 1, false)
 		}
 	}
-	if !t.Evidence.IsMasked || t.isRepeat || slices.ContainsFunc(e.tasks, func(other *task) bool { return other.Site == t.Site && other.hasRepeats }) {
+	isSiteRepeated := slices.ContainsFunc(e.tasks, func(other *task) bool { return other.Site == t.Site && other.hasRepeats })
+	if !t.Evidence.IsMasked || t.isRepeat || isSiteRepeated {
 		return
 	}
 	t.hasRepeats = true
@@ -246,7 +255,7 @@ func (t *task) addRepeats() {
 // dropRepeats removes the further occurrences of a site at which a test has noticed the fault.
 func (t *task) dropRepeats() {
 	t.entry.tasks = slices.DeleteFunc(t.entry.tasks, func(other *task) bool {
-		return other.isRepeat && other.Site == t.Site && other.isOpen() && !other.isBusy() && other.part == 0
+		return other.isRepeat && other.Site == t.Site && other.isOpen() && other.isFree()
 	})
 }
 
@@ -291,9 +300,10 @@ func (t *task) retry(last listed.Result) {
 	}
 }
 
-// isOptional reports whether the system may never give the task a chance. A deadlock needs a lock.
+// isOptional reports whether the system may never give the task a chance.
 func (t *task) isOptional() bool {
-	return t.entry.IsOptional || t.isRepeat || (t.entry.IsAttempt() && t.entry.Aim.Then == request.Abort)
+	needsLock := t.entry.IsAttempt() && t.entry.Aim.Then == request.Abort
+	return t.entry.IsOptional || t.isRepeat || needsLock
 }
 
 // chances returns how often an optional task is tried.

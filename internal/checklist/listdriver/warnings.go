@@ -88,7 +88,7 @@ func (r *round) repeatsWrongResult(w runfolder.Warning) bool {
 func (r *round) attribute() (texts map[*try]string, late []runfolder.Warning) {
 	texts = map[*try]string{}
 	for _, one := range r.acted {
-		if one.task.wrong != nil && one.judged != nil && one.judged.Outcome != attempt.Undecided && one.judged.Outcome != attempt.Missed {
+		if one.task.wrong != nil && one.judged != nil && !one.provesNothing() {
 			texts[one] = plan.FindCommand + ": " + one.task.wrong.Summary + "; that recurred on its system, but not on a new one"
 		} else if one.isOdd() {
 			texts[one] = plan.FindCommand + ": " + judge.TextOf(*one.judged)
@@ -110,7 +110,8 @@ func (r *round) attribute() (texts map[*try]string, late []runfolder.Warning) {
 func (r *round) momentsOf(w runfolder.Warning) []int64 {
 	for _, f := range r.checks.Findings {
 		isCounted := f.Count <= 1+len(f.Later) && len(f.More) <= len(f.Later)
-		if f.Check == w.Check && f.When == w.When && f.Kind != check.KindCommand && isCounted {
+		isItsFinding := f.Check == w.Check && f.When == w.When
+		if isItsFinding && f.Kind != check.KindCommand && isCounted {
 			return append([]int64{w.When}, f.Later...)
 		}
 	}

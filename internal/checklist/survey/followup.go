@@ -22,7 +22,7 @@ func FollowUps(s Source, earlier []listed.Fault, faults []check.Fault) []listed.
 	}
 	for _, one := range l.routes {
 		u := s.Survey.routes[one]
-		if u.effects == 0 || u.inStart || u.isStandIn || isListed[one] {
+		if !u.isEffectOfLoad() || isListed[one] {
 			continue
 		}
 		trigger := triggerOf(u, faults)
@@ -56,8 +56,9 @@ func triggerOf(u *usage, faults []check.Fault) *request.Hit {
 			continue
 		}
 		for _, f := range slices.Backward(faults) {
-			if hit := f.Request; hit != nil && routeOf(hit.Aim) == c.route && hit.Then.Breaks() && !hit.FirstStart && f.From <= c.at {
-				return hit
+			hasBrokenRequest := f.Request != nil && f.Request.Then.Breaks() && !f.Request.FirstStart
+			if hasBrokenRequest && routeOf(f.Request.Aim) == c.route && f.From <= c.at {
+				return f.Request
 			}
 		}
 	}

@@ -100,7 +100,7 @@ func (l *lister) rareAt(one route) []string {
 	isAllowed := func(then request.Action) bool { return l.allowed[one.aim(then)] }
 	wouldBeTried := l.allowed[lostReply] || slices.ContainsFunc([]request.Action{request.Lose, request.Close, request.KillCaller}, isAllowed)
 	switch {
-	case u.effects == 0, u.inStart, u.isStandIn, !wouldBeTried:
+	case !u.isEffectOfLoad(), !wouldBeTried:
 		return nil
 	case !l.recurs(one, cmp.Or(u.effects-u.emptyEffects, u.effects)): // a pop needs jobs, however often it has found none
 		return []string{one.name}
@@ -348,9 +348,11 @@ func (l *lister) addService(role system.Role) {
 	if role.HasData() {
 		add(check.FaultPower, listed.Fault{Kind: listed.Power, Title: "power loss", IsOptional: true})
 	}
+	// Without a restart policy, a service is started only by somebody who waits for its dependencies.
+	mayStartAlone := role.IsSupervised() && l.Drawer.Has(check.FaultKill)
 	for _, one := range l.links {
-		// Without a restart policy, a service is started only by somebody who waits for its dependencies.
-		if one.from == role.Name && one.to != role.Name && role.IsSupervised() && l.sys.Roles.Named(one.to).IsExposed() && l.Drawer.Has(check.FaultKill) {
+		isDependency := one.from == role.Name && one.to != role.Name
+		if mayStartAlone && isDependency && l.sys.Roles.Named(one.to).IsExposed() {
 			add(check.FaultPartition, listed.Fault{Kind: listed.StartAlone, Title: "start without " + one.to, Away: one.to, IsOptional: true})
 		}
 	}

@@ -65,7 +65,8 @@ func (r *Reach) timesByTest(i listed.Fault, site listed.Site) []int {
 	}
 	hasWork := make([]bool, len(r.tests))
 	for _, o := range u.occurrences {
-		isInCall := site.Call == "" || site.Call == r.survey.calls[o.call] || (site.Call == trap.Background && o.call == request.NoCall)
+		isInBackground := site.Call == trap.Background && o.call == request.NoCall
+		isInCall := site.Call == "" || site.Call == r.survey.calls[o.call] || isInBackground
 		if isInCall && o.isAimedAt(i.Aim, i.Writes, site.Finds) {
 			times[o.run]++
 			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)

@@ -28,7 +28,8 @@ func (o occurrence) has(writes request.Names) bool {
 }
 
 func (o occurrence) isAimedAt(a request.Aim, writes request.Names, finds bool) bool {
-	return o.has(writes) && ((!finds && !a.Empty) || o.isEmpty == a.Empty)
+	takesAnyReply := !finds && !a.Empty
+	return o.has(writes) && (takesAnyReply || o.isEmpty == a.Empty)
 }
 
 // matters is false for an occurrence of an effect that has found no work.
@@ -153,7 +154,8 @@ func (l *lister) sitesOf(i listed.Fault) []listed.Site {
 	for _, other := range l.othersFor(i) {
 		sites = append(sites, l.sitesAt(other.aim(i.Aim.Then), i.Writes)...)
 	}
-	isAtEach := i.Kind.Is(listed.NotDone, listed.LostReply) || (i.Kind == listed.OnLink && i.Subject != listed.OfConnections) || i.Aim.Then == request.Abort
+	isErrorOfRead := i.Kind == listed.OnLink && i.Subject != listed.OfConnections
+	isAtEach := i.Kind.Is(listed.NotDone, listed.LostReply) || isErrorOfRead || i.Aim.Then == request.Abort
 	for n := range sites {
 		sites[n].IsSpare = n > 0 && !isAtEach
 		if !isAtEach || i.Kind == listed.OnLink {
@@ -170,7 +172,8 @@ func (l *lister) othersFor(i listed.Fault) (others []route) {
 	for _, one := range l.routes {
 		isLateWrite := i.Aim.Then == request.LateReply && isEffect(own) && isEffect(one) && !l.Survey.routes[one].mayBeIdle()
 		isDeadlock := i.Aim.Then == request.Abort && l.recurs(one, l.Survey.routes[one].served)
-		if one != own && one.link == own.link && l.allowed[one.aim(i.Aim.Then)] && (isLateWrite || isDeadlock) {
+		isNeighbour := one != own && one.link == own.link
+		if isNeighbour && l.allowed[one.aim(i.Aim.Then)] && (isLateWrite || isDeadlock) {
 			others = append(others, one)
 		}
 	}

@@ -69,6 +69,8 @@ func (u *usage) isVoid() bool {
 	return u.emptyEffects >= leastSeen && u.effects-u.emptyEffects < leastSeen
 }
 
+func (u *usage) isEffectOfLoad() bool { return u.effects > 0 && !u.inStart && !u.isStandIn }
+
 // mayBeIdle reports whether the route is an effect that cannot be told from the poll of an idle worker.
 func (u *usage) mayBeIdle() bool { return u.isVoid() && u.polls > 0 }
 
@@ -129,7 +131,8 @@ func NewSurvey(serviceOf func(node string) string) *Survey {
 // Add takes the requests in the order in which they have ended.
 func (s *Survey) Add(r request.Record) {
 	one := route{link{s.serviceOf(r.From), s.serviceOf(r.To)}, r.Name}
-	if r.Phase == request.Checking || r.Name == request.Connect || (s.routes[one] == nil && len(s.routes) >= mostRoutes) {
+	hasNoRoom := s.routes[one] == nil && len(s.routes) >= mostRoutes
+	if r.Phase == request.Checking || r.Name == request.Connect || hasNoRoom {
 		return
 	}
 	u := s.routes[one]
@@ -223,7 +226,8 @@ func (s *Survey) noteGreeting(c *session, one route, p request.Purpose) {
 	if p.Aborts {
 		return
 	}
-	if !c.hasWorked && p.Prepares && !p.Begins && p.Greets {
+	isGreeting := p.Prepares && !p.Begins && p.Greets
+	if !c.hasWorked && isGreeting {
 		c.greeting = one
 	} else if !c.hasWorked && c.greeting.name != "" {
 		s.greetings[one.link] = c.greeting

@@ -78,7 +78,8 @@ func (l *lister) rareWrites(commit route, u *usage) (rare request.Names) {
 		for _, name := range writes.All() {
 			write := route{commit.link, name}
 			isTried := slices.ContainsFunc(tried, func(other request.Names) bool { return other.Has(name) })
-			if !isTried && slices.Contains(l.routes, write) && l.Survey.routes[write].inside < u.effects && write != commit {
+			isInSomeCommits := slices.Contains(l.routes, write) && l.Survey.routes[write].inside < u.effects
+			if !isTried && isInSomeCommits && write != commit {
 				rare = rare.With(name)
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 )
 
 // Options of a campaign. It plans to be over by Stop.
@@ -44,10 +45,11 @@ type Work interface {
 // Campaign is the runs of one call.
 type Campaign struct {
 	Options
-	HasRounds bool
-	Began     time.Time
-	InDoubt   atomic.Int32 // the runs whose plan is being repeated
-	starts    starts
+	ListProgress func() listed.Progress // is called under the lock; nil: there is no list
+	HasRounds    bool
+	Began        time.Time
+	InDoubt      atomic.Int32 // the runs whose plan is being repeated
+	starts       starts
 
 	sync.Mutex // guards Drawer, all below, the works, and the writes to the folder
 	Findings   *findings.Keeper

@@ -69,7 +69,7 @@ func (c *Campaign) Follow(name string) (report func(stage.Progress), done func()
 	return report, done
 }
 
-// Progress returns the present one, without that of a list. Any goroutine may call it.
+// Progress returns the present one. Any goroutine may call it.
 func (c *Campaign) Progress() Progress {
 	c.Lock()
 	defer c.Unlock()
@@ -83,6 +83,9 @@ func (c *Campaign) Progress() Progress {
 	}
 	if !c.Stop.IsZero() {
 		p.Left = min(p.Left, max(0, time.Until(c.Stop)))
+	}
+	if c.ListProgress != nil {
+		p.List = c.ListProgress()
 	}
 	p.Usual = c.quickest
 	p.InDoubt = int(c.InDoubt.Load())

@@ -2,7 +2,6 @@ package checklist
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"hash/fnv"
 	"math"
@@ -70,6 +69,7 @@ func OpenBrief(c *campaign.Campaign, o Options) (*List, error) {
 // recall takes over from an earlier call, if there was one.
 func (l *List) recall() error {
 	l.seed = findings.SeedOf(l.c.Folder.Manifest.Seed, 1)
+	l.c.ListProgress = l.progress
 	l.c.Findings.IsProven = l.proves
 	earlier, err := l.c.Folder.Checklist()
 	if earlier == nil || err != nil {
@@ -103,9 +103,6 @@ func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
 	}
 	return listdriver.New(o, earlier)
 }
-
-// Do tries the faults: see [campaign.Campaign.Do].
-func (l *List) Do(ctx context.Context) (huntfolder.End, error) { return l.c.Do(ctx, l) }
 
 func (l *List) IsOver() bool {
 	switch {
@@ -218,15 +215,6 @@ func (l *List) proves(f huntfolder.Failure) bool {
 	hasSurvived := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Standing == listed.Survived })
 	isInstrumented := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Kind.HasInstrument() && e.Name() == f.Item })
 	return isOfAttempt || (hasSurvived && !isInstrumented)
-}
-
-// Progress returns that of the campaign with that of the list. Any goroutine may call it.
-func (l *List) Progress() campaign.Progress {
-	p := l.c.Progress()
-	l.c.Lock()
-	defer l.c.Unlock()
-	p.List = l.progress()
-	return p
 }
 
 func (l *List) progress() listed.Progress {

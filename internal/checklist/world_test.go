@@ -237,7 +237,7 @@ func huntFolder(t *testing.T) *huntfolder.Folder {
 	return folder
 }
 
-func open(t *testing.T, o campaign.Options) *checklist.List {
+func open(t *testing.T, o campaign.Options) (*campaign.Campaign, *checklist.List) {
 	t.Helper()
 	c, err := campaign.New(o)
 	if err != nil {
@@ -251,7 +251,7 @@ func open(t *testing.T, o campaign.Options) *checklist.List {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return list
+	return c, list
 }
 
 func interrupted() trial.Outcome {
@@ -286,7 +286,8 @@ func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
 		defer cancel()
 		began := time.Now()
-		if _, err := open(t, o).Do(ctx); err != nil || ctx.Err() != nil {
+		c, list := open(t, o)
+		if _, err := c.Do(ctx, list); err != nil || ctx.Err() != nil {
 			t.Fatalf("the list ended with %v, and its context with %v", err, ctx.Err())
 		}
 		took = time.Since(began)

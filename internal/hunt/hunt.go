@@ -11,7 +11,6 @@ import (
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
 	"whitewater/internal/plan"
@@ -28,64 +27,48 @@ const (
 	Fixed Strategy = "fixed" // see draw.Drawer.Fixed
 )
 
-// Hunt is a checklist, if the system has one, and then a search. For that, it implements [campaign.Work].
-type Hunt struct {
+// search is the [campaign.Work] that draws plans.
+type search struct {
 	c        *campaign.Campaign
 	strategy Strategy
 	list     *checklist.List // nil: there is none
 	hasDrawn bool
 }
 
-// New prepares a hunt.
-func New(c *campaign.Campaign, strategy Strategy, o checklist.Options) (h *Hunt, err error) {
-	h = &Hunt{c: c, strategy: strategy}
+// Open returns the works of a hunt: its checklist, if the system has one, and then its search.
+func Open(c *campaign.Campaign, strategy Strategy, o checklist.Options) ([]campaign.Work, error) {
 	c.HasRounds = c.HasRounds && strategy != Fixed
-	if c.HasRounds {
-		h.list, err = checklist.OpenBrief(c, o)
+	if !c.HasRounds {
+		return []campaign.Work{&search{c: c, strategy: strategy}}, nil
 	}
-	return h, err
+	list, err := checklist.OpenBrief(c, o)
+	return []campaign.Work{list, &search{c: c, strategy: strategy, list: list}}, err
 }
 
-// Do tries the list, and then searches: see [campaign.Campaign.Do].
-func (h *Hunt) Do(ctx context.Context) (huntfolder.End, error) {
-	if h.list == nil {
-		return h.c.Do(ctx, h)
-	}
-	return h.c.Do(ctx, h.list, h)
-}
-
-// Progress returns the present one. Any goroutine may call it.
-func (h *Hunt) Progress() campaign.Progress {
-	if h.list == nil {
-		return h.c.Progress()
-	}
-	return h.list.Progress()
-}
-
-func (*Hunt) IsOver() bool     { return false }
-func (*Hunt) HasRun() bool     { return true }
-func (*Hunt) HasSuspect() bool { return false }
-func (*Hunt) Close() error     { return nil }
+func (*search) IsOver() bool     { return false }
+func (*search) HasRun() bool     { return true }
+func (*search) HasSuspect() bool { return false }
+func (*search) Close() error     { return nil }
 
 // NeedsOvertime allows one run after a list without faults, however long its survey has taken.
-func (h *Hunt) NeedsOvertime() bool { return !h.hasDrawn && h.list != nil && h.list.CameOutEmpty }
+func (s *search) NeedsOvertime() bool { return !s.hasDrawn && s.list != nil && s.list.CameOutEmpty }
 
 // Run draws a plan, runs and records it, and deletes its folder unless it serves as an example.
-func (h *Hunt) Run(ctx context.Context, r *campaign.Course) (err error) {
+func (s *search) Run(ctx context.Context, r *campaign.Course) (err error) {
 	r.Begin()
-	r.Plan, err = h.draw(r.Run.Seed)
+	r.Plan, err = s.draw(r.Run.Seed)
 	if err != nil {
 		return fmt.Errorf("generate the scenario of run %d: %w", r.Run.Number, err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(r.Dir)) }()
-	ran, err := r.CarryOut(ctx, trial.Spec{NextRound: func(folder *runfolder.Folder) *plan.Plan { return h.nextRound(r, folder) }})
-	r.Run.Survived = h.survivedBefore(ran.Spec.Plan, ran.Result)
+	ran, err := r.CarryOut(ctx, trial.Spec{NextRound: func(folder *runfolder.Folder) *plan.Plan { return s.nextRound(r, folder) }})
+	r.Run.Survived = s.survivedBefore(ran.Spec.Plan, ran.Result)
 	whole := ran.Result.Faults
 	if ran.Result.Verdict != check.Pass {
 		ran.Spec.Plan = untilShown(ran.Spec.Plan, ran.Result)
 	}
 	if err == nil && !ran.Result.Interrupted {
-		ran, err = h.settle(ctx, r, ran)
+		ran, err = s.settle(ctx, r, ran)
 	}
 	isLost := err != nil || trial.IsCutOff(ran.Result)
 	switch why := campaign.WhyStopped(ctx); {
@@ -96,39 +79,39 @@ func (h *Hunt) Run(ctx context.Context, r *campaign.Course) (err error) {
 	case isLost:
 		return err
 	}
-	h.c.Lock()
-	defer h.c.Unlock()
+	s.c.Lock()
+	defer s.c.Unlock()
 	return r.Record(ran, whole, findings.Blame{})
 }
 
-func (h *Hunt) draw(seed uint64) (*plan.Plan, error) {
-	h.c.Lock()
-	defer h.c.Unlock()
-	h.hasDrawn = true
-	if h.strategy == Fixed {
-		return h.c.Drawer.Fixed(seed)
+func (s *search) draw(seed uint64) (*plan.Plan, error) {
+	s.c.Lock()
+	defer s.c.Unlock()
+	s.hasDrawn = true
+	if s.strategy == Fixed {
+		return s.c.Drawer.Fixed(seed)
 	}
-	p, err := h.c.Drawer.Plan(seed, h.forPlans())
+	p, err := s.c.Drawer.Plan(seed, s.forPlans())
 	if err == nil {
-		h.c.Knowledge.Aimed(p)
+		s.c.Knowledge.Aimed(p)
 	}
 	return p, err
 }
 
 // forPlans returns what the next plan or round may rely on. The caller holds the lock.
-func (h *Hunt) forPlans() draw.Known {
-	known := h.c.Knowledge.Known()
-	known.Aims = h.c.Findings.Unblamed(known.Aims)
-	known.InRounds = h.c.HasRounds
-	known.SlowStart = h.c.HasCostlyStarts()
+func (s *search) forPlans() draw.Known {
+	known := s.c.Knowledge.Known()
+	known.Aims = s.c.Findings.Unblamed(known.Aims)
+	known.InRounds = s.c.HasRounds
+	known.SlowStart = s.c.HasCostlyStarts()
 	return known
 }
 
 var errNoTimeToRepeat = errors.New("the time for repeats is over")
 
 // settle makes the follow-ups that a run needs. They may go on for one allowance after the search, because the last run may be the one in doubt.
-func (h *Hunt) settle(ctx context.Context, r *campaign.Course, ran trial.Case) (trial.Case, error) {
-	c := h.c
+func (s *search) settle(ctx context.Context, r *campaign.Course, ran trial.Case) (trial.Case, error) {
+	c := s.c
 	if runfolder.KindOfUnknown(ran.Result) == runfolder.InDoubt {
 		c.InDoubt.Add(1)
 		defer c.InDoubt.Add(-1)

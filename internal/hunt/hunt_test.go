@@ -80,11 +80,11 @@ func run(ctx context.Context, t *testing.T, o options) ([]huntfolder.Run, []hunt
 	if err != nil {
 		t.Fatal(err)
 	}
-	h, err := hunt.New(c, o.Strategy, checklist.Options{Listed: func(campaign.Listed) {}, Suspected: func(int, string) {}, Judged: func([]listed.Result) {}})
+	works, err := hunt.Open(c, o.Strategy, checklist.Options{Listed: func(campaign.Listed) {}, Suspected: func(int, string) {}, Judged: func([]listed.Result) {}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, huntErr := h.Do(ctx)
+	_, huntErr := c.Do(ctx, works...)
 	runs, runsErr := o.Folder.Runs()
 	failures, err := o.Folder.Failures()
 	if err := errors.Join(runsErr, err); err != nil {

@@ -17,8 +17,8 @@ import (
 const roundsPerStart = 5
 
 // nextRound is called after each round that has ended well. It returns the plan with one more, or nil.
-func (h *Hunt) nextRound(r *campaign.Course, folder *runfolder.Folder) *plan.Plan {
-	c := h.c
+func (s *search) nextRound(r *campaign.Course, folder *runfolder.Folder) *plan.Plan {
+	c := s.c
 	commands, commandsErr := folder.Commands()
 	_, took, err := r.EndRound(folder, commands)
 	if err != nil || commandsErr != nil { // the end of the run reads these files again, and reports that
@@ -35,7 +35,7 @@ func (h *Hunt) nextRound(r *campaign.Course, folder *runfolder.Folder) *plan.Pla
 	if shrink.Faults(r.Plan) > 0 && !isWorthIt { // a run without any fault would prove nothing
 		return nil
 	}
-	grown := c.Drawer.Round(r.Plan, r.Run.Seed, h.forPlans())
+	grown := c.Drawer.Round(r.Plan, r.Run.Seed, s.forPlans())
 	if grown == nil {
 		return nil
 	}
@@ -74,14 +74,14 @@ func untilShown(p *plan.Plan, result runfolder.Result) *plan.Plan {
 }
 
 // survivedBefore returns the aims of the rounds that a run had passed before something went wrong.
-func (h *Hunt) survivedBefore(p *plan.Plan, result runfolder.Result) (all []request.Aim) {
+func (s *search) survivedBefore(p *plan.Plan, result runfolder.Result) (all []request.Aim) {
 	if result.Verdict == check.Pass || len(plan.Rounds(p)) == 1 { // the record of a pass says so of all its aims
 		return nil
 	}
 	commands, _ := (&runfolder.Folder{Dir: result.Folder}).Commands() // without them, no round counts
-	h.c.Lock()
-	defer h.c.Unlock()
-	if h.c.Drawer.System.Has(system.Clients) || !campaign.ChecksEachRound(commands) {
+	s.c.Lock()
+	defer s.c.Unlock()
+	if s.c.Drawer.System.Has(system.Clients) || !campaign.ChecksEachRound(commands) {
 		return nil
 	}
 	troubled := troubledRound(p, result)
@@ -89,7 +89,7 @@ func (h *Hunt) survivedBefore(p *plan.Plan, result runfolder.Result) (all []requ
 		if f.Request == nil || !f.HadEffect() || plan.RoundOf(p, f.Name) >= troubled {
 			continue
 		}
-		if a := h.c.AimOf(f.Request); !slices.Contains(all, a) {
+		if a := s.c.AimOf(f.Request); !slices.Contains(all, a) {
 			all = append(all, a)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/capacity"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
@@ -35,21 +36,21 @@ func (f *Command) readDeadline() (stop time.Time, err error) {
 }
 
 // inTime runs the hunt. If cancelled runs do not end before the deadline, it gives them up. They end with the harness.
-func (f *Command) inTime(ctx context.Context, h job, stop time.Time) (huntfolder.End, error) {
-	if stop.IsZero() {
-		return h.Do(ctx)
+func (f *Command) inTime(ctx context.Context, c *campaign.Campaign, works []campaign.Work) (huntfolder.End, error) {
+	if c.Stop.IsZero() {
+		return c.Do(ctx, works...)
 	}
 	var end huntfolder.End
 	done := make(chan error, 1)
 	go func() {
 		var err error
-		end, err = h.Do(ctx)
+		end, err = c.Do(ctx, works...)
 		done <- err
 	}()
 	select {
 	case err := <-done:
 		return end, err
-	case <-time.After(time.Until(f.end) - f.end.Sub(stop)*2/5):
+	case <-time.After(time.Until(f.end) - f.end.Sub(c.Stop)*2/5):
 		return huntfolder.Unfinished, nil
 	}
 }

@@ -70,29 +70,22 @@ func withoutStartIntervalsOfImages(now *system.System) *system.System {
 
 // withoutUncheckedJobs returns a compose file's system as release bee8d125 described it, which took a service whose health check is off for a server.
 func withoutUncheckedJobs(now *system.System) *system.System {
-	then := *now
-	then.Roles = slices.Clone(now.Roles)
-	for i := range then.Roles {
-		r := &then.Roles[i]
+	return withEachRole(now, func(r *system.Role) {
 		if !system.TurnsCheckOff(r.Healthcheck) {
-			continue
+			return
 		}
 		r.MayEnd = r.MayEnd && !r.PresumedEnd
 		r.PresumedEnd = false
 		if time.Duration(r.EndWithin) == compose.JobTime {
 			r.EndWithin = 0
 		}
-	}
-	return &then
+	})
 }
 
 // withJobsByName returns a compose file's system as release d6864e3f described its jobs, whose time it guessed from their names.
 func withJobsByName(now *system.System) *system.System {
 	jobName := regexp.MustCompile(`(?i)(^|[^a-z])(init|setup|migrat|seed|create|bootstrap|provision)`)
-	then := *now
-	then.Roles = slices.Clone(now.Roles)
-	for i := range then.Roles {
-		r := &then.Roles[i]
+	return withEachRole(now, func(r *system.Role) {
 		r.PresumedEnd = false
 		switch {
 		case time.Duration(r.EndWithin) != compose.JobTime: // the file states it, or the service is no job
@@ -101,26 +94,18 @@ func withJobsByName(now *system.System) *system.System {
 		case r.Restart == system.RestartNo:
 			r.EndWithin = yamlfile.Duration(30 * time.Second)
 		}
-	}
-	return &then
+	})
 }
 
 // withoutMemLimits returns a compose file's system as release d6864e3f described it, which ignored the limits on memory.
 func withoutMemLimits(now *system.System) *system.System {
-	then := *now
-	then.Roles = slices.Clone(now.Roles)
-	for i := range then.Roles {
-		then.Roles[i].MemLimit = 0
-	}
-	return &then
+	return withEachRole(now, func(r *system.Role) { r.MemLimit = 0 })
 }
 
 // releasedTranslation returns a compose file's system as release 6b66484d described it. It names the keys of a container that existed then,
 // so that later ones drop out by themselves.
 func releasedTranslation(now *system.System) *system.System {
-	then := *now
-	then.Roles = nil
-	for _, r := range now.Roles {
+	return withEachRole(now, func(r *system.Role) {
 		r.Container = system.Container{
 			Image: r.Image, Build: r.Build, PullPolicy: r.PullPolicy, Entrypoint: r.Entrypoint, User: r.User, GroupAdd: r.GroupAdd,
 			ExtraHosts: r.ExtraHosts, WorkingDir: r.WorkingDir, Volumes: r.Volumes, Tmpfs: r.Tmpfs, ReadOnly: r.ReadOnly,
@@ -139,7 +124,14 @@ func releasedTranslation(now *system.System) *system.System {
 		for i := range r.Networks {
 			r.Networks[i].Dynamic, r.Networks[i].Domain = false, ""
 		}
-		then.Roles = append(then.Roles, r)
+	})
+}
+
+func withEachRole(now *system.System, change func(*system.Role)) *system.System {
+	then := *now
+	then.Roles = slices.Clone(now.Roles)
+	for i := range then.Roles {
+		change(&then.Roles[i])
 	}
 	return &then
 }

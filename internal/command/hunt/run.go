@@ -100,24 +100,12 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 	return f.follow(ctx, name, o)
 }
 
-// job is a checklist or a hunt.
-type job interface {
-	Do(context.Context) (huntfolder.End, error)
-	Progress() campaign.Progress
-}
-
-func (f *Command) prepare(o campaign.Options, line *huntpage.Line) (job, error) {
-	o.Found = line.Found
-	o.NotStarted = line.NotStarted
-	c, err := campaign.New(o)
-	if err != nil {
-		return nil, err
+func (f *Command) works(c *campaign.Campaign, o checklist.Options) ([]campaign.Work, error) {
+	if !f.isChecklist {
+		return hunt.Open(c, hunt.Strategy(f.Strategy), o)
 	}
-	list := checklist.Options{Named: draw.Named(f.Faults), Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged}
-	if f.isChecklist {
-		return checklist.Open(c, list)
-	}
-	return hunt.New(c, hunt.Strategy(f.Strategy), list)
+	list, err := checklist.Open(c, o)
+	return []campaign.Work{list}, err
 }
 
 // follow runs the hunt under a live line, and reports its end.
@@ -129,18 +117,24 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 		fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
 	}
 	line := huntpage.NewLine(out, launch.StyleOf(out), f.isChecklist)
-	h, err := f.prepare(o, line)
+	o.Found = line.Found
+	o.NotStarted = line.NotStarted
+	c, err := campaign.New(o)
 	if err != nil {
 		return "", err
 	}
-	if p := h.Progress(); p.List.Faults > 0 && f.isChecklist {
+	works, err := f.works(c, checklist.Options{Named: draw.Named(f.Faults), Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged})
+	if err != nil {
+		return "", err
+	}
+	if p := c.Progress(); p.List.Faults > 0 && f.isChecklist {
 		left := p.List.Faults - p.List.Tried
 		fmt.Fprintf(out, "continuing the list in that folder: %d of %s %s left\n", left, plural.Count(p.List.Faults, "fault"), plural.Agree(left, "is", "are"))
 	} else if p.Runs > 0 && !f.isChecklist {
 		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
 	}
-	stop := line.Follow(h.Progress)
-	end, err := f.inTime(ctx, h, o.Stop)
+	stop := line.Follow(c.Progress)
+	end, err := f.inTime(ctx, c, works)
 	stop()
 	if need := o.Trials.Need(); need != nil {
 		fmt.Fprintln(out, need)
@@ -160,7 +154,7 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 	if err != nil || ctx.Err() != nil {
 		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again())
 		verdict = cutShort(verdict)
-	} else if list := h.Progress().List; f.isChecklist && verdict == check.Unknown && list.Tried < list.Faults {
+	} else if list := c.Progress().List; f.isChecklist && verdict == check.Unknown && list.Tried < list.Faults {
 		fmt.Fprintf(out, "to continue: %s\n", f.again())
 	}
 	return verdict, cmp.Or(err, concludeErr)

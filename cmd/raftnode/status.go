@@ -28,7 +28,7 @@ const (
 	viewGrace = 500 * time.Millisecond
 )
 
-// statusCommand shows all nodes. The exit code is 1 if no leader has a quorum, or if the leader commits nothing.
+// statusCommand shows all nodes. The exit code is 1 if there is a second cluster, or if the cluster can commit nothing.
 func statusCommand(flags *pflag.FlagSet) action {
 	var every time.Duration
 	flags.DurationVar(&every, "watch", 0, "repeat this every second, or every `TIME`: --watch=5s")
@@ -55,14 +55,13 @@ func statusCommand(flags *pflag.FlagSet) action {
 }
 
 func exitCode(c overview.Cluster) int {
-	if c.Quorum && c.Stall() == nil {
+	if c.Works() {
 		return exitOK
 	}
 	return exitFailed
 }
 
-// view asks all nodes in --url and merges their answers. The first node in --url that answers determines the cluster id, and answers with
-// another id are ignored.
+// view asks all nodes in --url and merges their answers.
 func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, viewTimeout)
 	defer cancel()
@@ -78,7 +77,7 @@ func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	questions.Wait()
 	var good []overview.Cluster
 	for i, v := range views {
-		if errs[i] == nil && (len(good) == 0 || v.ID == good[0].ID) {
+		if errs[i] == nil {
 			good = append(good, v)
 		}
 	}
@@ -162,8 +161,10 @@ func table(c overview.Cluster) string {
 		if n.Suffrage != protocol.Voter {
 			role = fmt.Sprintf("%s (%s)", role, cmp.Or(string(n.Suffrage), "no member"))
 		}
-		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%d\t%d\t%d\t%d\t%s\t%s\t%s\n",
-			n.ID, role, n.Term, orDash(string(n.Leader)), n.LastIndex, n.CommitIndex, n.AppliedIndex, n.Lag, n.Contact(), n.DiskFree(), n.HeartbeatRate())
+		printNode(w, n, role, fmt.Sprint(n.Lag))
+	}
+	for _, s := range c.Strangers {
+		printNode(w, s.Node, s.Role+" (other cluster)", "-")
 	}
 	w.Flush()
 	for i, problem := range c.Problems {
@@ -173,4 +174,9 @@ func table(c overview.Cluster) string {
 		b.WriteString(problem + "\n")
 	}
 	return b.String()
+}
+
+func printNode(w io.Writer, n overview.Node, role, lag string) {
+	fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%d\t%d\t%d\t%s\t%s\t%s\t%s\n",
+		n.ID, role, n.Term, orDash(string(n.Leader)), n.LastIndex, n.CommitIndex, n.AppliedIndex, lag, n.Contact(), n.DiskFree(), n.HeartbeatRate())
 }

@@ -44,7 +44,7 @@ func (s *Service) Describe() string {
 func (s *Service) state(st raft.Status) *overview.State {
 	state := &overview.State{
 		URL: s.options.URL, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
-		LastIndex: st.LastIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
+		LastIndex: st.LastIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex, DueIndex: st.DueIndex,
 		DiskFreeBytes: s.options.DiskFree(), DiskFull: st.DiskFull,
 		Timing: s.options.Timing, SlowCalls: s.options.SlowCalls(), Heartbeats: s.heartbeats(),
 		CommitStall: s.commits.stall(st), SecondCluster: secondCluster(st), WipedPeers: st.WipedPeers,
@@ -73,6 +73,9 @@ func (s *Service) overview(ctx context.Context) overview.Cluster {
 	c := overview.Cluster{ID: s.options.Cluster, Asked: st.ID, Joint: st.Configuration.Joint, WaitMS: wait.Milliseconds()}
 	for _, m := range st.Configuration.Members {
 		c.Nodes = append(c.Nodes, overview.Node{ID: m.ID, Suffrage: m.Suffrage, Address: m.Address})
+		if m.Directory != "" {
+			c.Directories = append(c.Directories, m.Directory)
+		}
 	}
 	if c.Node(st.ID) == nil {
 		c.Nodes = append(c.Nodes, self)

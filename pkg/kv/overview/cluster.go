@@ -19,6 +19,8 @@ type State struct {
 	CommitIndex  protocol.Index  `json:"commit_index"`
 	AppliedIndex protocol.Index  `json:"applied_index"`
 	Lag          protocol.Index  `json:"lag"` // entries that are committed in the cluster and not applied here; Judge sets it
+	// DueIndex is what a node that keeps up has applied by now, as far as this node knows. Older releases do not say it.
+	DueIndex protocol.Index `json:"due_index,omitempty"`
 	// ContactMS is the time since the leader's last request. On a leader, it is the time since a majority last replied. It is nil before
 	// the first contact.
 	ContactMS     *int64 `json:"contact_ms"`
@@ -79,6 +81,10 @@ type Cluster struct {
 	Nodes    []Node   `json:"nodes"`
 	// WaitMS is how long the asked node waits for the others. It is 0 if that node runs an older release, which waits 500 ms.
 	WaitMS int64 `json:"wait_ms,omitempty"`
+	// Directories are the ids of the members' data directories. Two views without a common one are of different clusters.
+	Directories []string `json:"directories,omitempty"`
+	// Strangers are set by Merge.
+	Strangers []Stranger `json:"strangers,omitempty"`
 }
 
 // Node returns the node with this id, or nil.
@@ -100,27 +106,4 @@ func (c *Cluster) configuration() protocol.Configuration {
 		}
 	}
 	return members
-}
-
-// Merge combines the views of several nodes of one cluster. A node's state comes from that node's own view, if there is one. The members
-// are those of the first view with a quorum, or else of the first view. Merge calls Judge on the result. views must not be empty.
-func Merge(views []Cluster) Cluster {
-	merged := views[0]
-	for _, v := range views {
-		if v.Quorum {
-			merged = v
-			break
-		}
-	}
-	merged.Nodes = append([]Node(nil), merged.Nodes...)
-	for i := range merged.Nodes {
-		n := &merged.Nodes[i]
-		for _, v := range views {
-			if other := v.Node(n.ID); other != nil && other.State != nil && (n.State == nil || v.Asked == n.ID) {
-				n.State, n.Error = other.State, ""
-			}
-		}
-	}
-	merged.Judge()
-	return merged
 }

@@ -6,5 +6,7 @@
 // [Cluster.Judge] reports a quorum only if a majority of the voters name the same leader in the same term, and that node reports that it is
 // the leader. So a leader that has lost its followers is not mistaken for one that can commit.
 //
+// "raftnode status" and "harness observe" both show Problems, and pass only a cluster for which [Cluster.Works] holds.
+//
 // The package sends no requests. A node asks its peers (package kv), and [Merge] joins what several nodes have found out.
 package overview

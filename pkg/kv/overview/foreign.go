@@ -28,13 +28,16 @@ func (s *SecondCluster) Describe(node protocol.NodeID) string {
 		node, joinIDs(s.Peers), protocol.SecondClusterAdvice)
 }
 
-// secondClusters returns a problem for each node with foreign peers.
+// secondClusters returns a problem for each node with foreign peers, and for each stranger.
 func (c *Cluster) secondClusters() []string {
 	var problems []string
 	for _, n := range c.Nodes {
 		if n.State != nil && n.SecondCluster != nil {
 			problems = append(problems, n.SecondCluster.Describe(n.ID))
 		}
+	}
+	for _, s := range c.Strangers {
+		problems = append(problems, s.Describe(c.ID))
 	}
 	return problems
 }

@@ -18,10 +18,11 @@ const maxLag = 4096
 func (c *Cluster) Judge() {
 	c.Leader = c.leader()
 	c.Quorum = c.Leader != ""
-	var committed protocol.Index
+	var committed, due protocol.Index
 	for _, n := range c.Nodes {
 		if n.State != nil {
 			committed = max(committed, n.CommitIndex)
+			due = max(due, n.DueIndex)
 		}
 	}
 	c.Problems = append([]string{}, c.secondClusters()...)
@@ -31,6 +32,9 @@ func (c *Cluster) Judge() {
 	if stall := c.Stall(); stall != nil {
 		c.Problems = append(c.Problems, stall.Describe(c.Leader))
 	}
+	if why := c.whyDisksBlock(); why != "" {
+		c.Problems = append(c.Problems, why)
+	}
 	c.Problems = append(c.Problems, c.slowCalls()...)
 	c.Problems = append(c.Problems, c.unequalTiming()...)
 	for i := range c.Nodes {
@@ -38,7 +42,7 @@ func (c *Cluster) Judge() {
 		if n.State != nil {
 			n.Lag = committed - min(committed, n.AppliedIndex)
 		}
-		c.Problems = append(c.Problems, c.problems(*n)...)
+		c.Problems = append(c.Problems, c.problems(*n, due)...)
 	}
 }
 
@@ -99,20 +103,24 @@ func (c *Cluster) whyNoQuorum() string {
 		need, cmp.Or(strings.Join(answering, ", "), "none"), strings.Join(silent, " or "))
 }
 
-// problems returns what is wrong with one node.
-func (c *Cluster) problems(n Node) []string {
+// problems returns what is wrong with one node. It lags if it has not applied the entry "due".
+func (c *Cluster) problems(n Node, due protocol.Index) []string {
 	if c.isWiped(n.ID) {
 		return []string{fmt.Sprintf("%s has lost its data directory, and cannot take part with a new one: %s.", n.ID, protocol.WipedAdvice)}
 	}
 	if n.State == nil {
 		return []string{fmt.Sprintf("%s does not answer: %s.", n.ID, n.Error)}
 	}
+	lacks := plural.Count(n.Lag, "committed entry")
+	neverJoined := c.Quorum && n.Suffrage != "" && n.LastIndex == 0 && n.ContactMS == nil && n.Leader == "" && n.AppliedIndex == 0
+	lags := n.Lag > maxLag || (n.Lag > 0 && n.AppliedIndex < due)
 	all := []string{
 		when(n.DiskHangsMS > 0, "The disk of %s has finished no write for %v.", n.ID, time.Duration(n.DiskHangsMS)*time.Millisecond),
 		when(n.DiskFull, "The disk of %s is nearly full: free some space, or lower --min-free-bytes.", n.ID),
-		when(c.Quorum && n.Leader == "", "%s knows no leader: it has just started, or the leader does not reach it.", n.ID),
+		when(neverJoined, "%s has never joined: no leader has reached it, so it lacks %s.", n.ID, lacks),
+		when(c.Quorum && n.Leader == "" && !neverJoined, "%s knows no leader: it has just started, or the leader does not reach it.", n.ID),
 		when(c.Quorum && n.Leader != "" && n.Leader != c.Leader, "%s follows %s in term %d, and not the leader %s.", n.ID, n.Leader, n.Term, c.Leader),
-		when(n.Lag > maxLag, "%s has not applied %d committed entries yet.", n.ID, n.Lag),
+		when(lags && !neverJoined, "%s has not applied %s yet.", n.ID, lacks),
 		when(c.Quorum && n.Suffrage == "", "%s is not a member: stop it, or add it with raftnode members --add.", n.ID),
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })

@@ -92,7 +92,7 @@ func TestJudge(t *testing.T) {
 				with(says("n3", "n1"), func(n *Node) { n.DiskFull = true }),
 			},
 			"n1",
-			[]string{"The disk of n2 has finished no write for 2.5s.", "The disk of n3 is nearly full", "n3 has not applied 8990 committed entries yet."},
+			[]string{"Writes fail", "The disk of n2 has finished no write for 2.5s.", "The disk of n3 is nearly full", "n3 has not applied 8990 committed entries yet."},
 		},
 		"no member": {
 			false, []Node{with(says("n4", ""), func(n *Node) { n.Suffrage = "" })}, "", []string{"n1 is not a member of a cluster yet"},

@@ -21,7 +21,7 @@ type Sample struct {
 	Mono           int64              `json:"mono"`             // when the scrape began, CLOCK_MONOTONIC nanoseconds
 	ScrapeDuration time.Duration      `json:"duration"`         // the values were read between Mono and End()
 	Series         map[string]float64 `json:"series,omitempty"` // by Key
-	Start          float64            `json:"start,omitempty"`  // process_start_time_seconds, which differs between processes of a node
+	Start          float64            `json:"start,omitempty"`  // differs between processes of a node: process_start_time_seconds, or else a count
 	Err            string             `json:"err,omitempty"`    // why the scrape failed; "" if it did not
 
 	// NaN has the keys of the series of a [Selection] whose value was not a number. An infinite one is in Series, as ±[math.MaxFloat64].
@@ -73,6 +73,17 @@ func Label(key, label string) (string, bool) {
 		}
 		rest = strings.TrimPrefix(value[len(quoted):], ",")
 	}
+}
+
+// State reads a metric that has one series for each possible value. It returns the label of the series that is 1, or "".
+func State(series map[string]float64, metric, label string) string {
+	for key, value := range series {
+		if value == 1 && strings.HasPrefix(key, metric+"{") {
+			text, _ := Label(key, label)
+			return text
+		}
+	}
+	return ""
 }
 
 // parsePage reads a page in Prometheus's text format. It returns the metrics for which keep returns true. A histogram becomes its

@@ -64,9 +64,10 @@ type Scraper struct {
 	stop    context.CancelFunc
 	wg      sync.WaitGroup
 
-	mu      sync.Mutex // guards samples, busy
-	samples map[string][]Sample
-	busy    map[string]bool // nodes whose regular scrape has not returned
+	mu       sync.Mutex // guards samples, busy, restarts
+	restarts restarts
+	samples  map[string][]Sample
+	busy     map[string]bool // nodes whose regular scrape has not returned
 }
 
 // maxPageBytes bounds what is read of one page.
@@ -126,12 +127,13 @@ func NewScraper(options ScraperOptions) (*Scraper, error) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	s := &Scraper{
-		options: options,
-		client:  &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 2, DisableCompression: true, TLSClientConfig: options.TLS.Clone()}},
-		record:  record.NewWriter(options.Record),
-		stop:    stop,
-		samples: map[string][]Sample{},
-		busy:    map[string]bool{},
+		options:  options,
+		client:   &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 2, DisableCompression: true, TLSClientConfig: options.TLS.Clone()}},
+		record:   record.NewWriter(options.Record),
+		stop:     stop,
+		samples:  map[string][]Sample{},
+		busy:     map[string]bool{},
+		restarts: restarts{},
 	}
 	s.wg.Go(func() { s.run(ctx) })
 	return s, nil
@@ -203,6 +205,9 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 		sample.Err = err.Error()
 	} else {
 		sample.setSeries(series)
+		s.mu.Lock()
+		s.restarts.date(&sample)
+		s.mu.Unlock()
 	}
 	if err := s.record.Write(withoutIdleFaults(sample)); err != nil {
 		s.options.Logger.Error("cannot record a sample", "node", target.Node, "err", err)

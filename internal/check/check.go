@@ -133,6 +133,8 @@ const (
 	Clients
 	// Heartbeats is the number of heartbeats, counted by the nodes or by the proxy.
 	Heartbeats
+	// Peers is what nodes send each other. It goes with another kind, and is missing only in a cluster of one node.
+	Peers
 )
 
 // shownBy maps each kind of evidence to the key in a system file that provides it.
@@ -140,6 +142,9 @@ var shownBy = map[Evidence]string{EventLog: "events", Leaders: "applied", Applie
 
 // NoClients is the summary of a check that an idle run gives nothing to judge.
 const NoClients = "the scenario has no clients"
+
+// NoPeers is the same for a check of messages in a cluster of one node.
+const NoPeers = "a single node sends no messages"
 
 // Judge runs the checks, except those whose evidence is in Run.Irrelevant. Checks that have not started when the context ends return Unknown.
 func Judge(ctx context.Context, run *Run, checks []Check) []Finding {
@@ -157,8 +162,10 @@ func (c Check) Judge(ctx context.Context, run *Run) Finding {
 	if err := ctx.Err(); err != nil {
 		return Finding{Check: c.Name, Verdict: Unknown, Summary: "not judged: " + err.Error()}
 	}
-	switch lacks := shownBy[c.From]; {
+	switch lacks := shownBy[c.From&^Peers]; {
 	case run.Missing&c.From == 0:
+	case run.Missing&c.From == Peers:
+		return Finding{Check: c.Name, Verdict: NotObserved, Summary: NoPeers}
 	case run.Missing&Clients != 0:
 		return Finding{Check: c.Name, Verdict: NotObserved, Summary: NoClients}
 	default:

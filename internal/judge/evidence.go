@@ -88,6 +88,9 @@ func (r *evidenceReader) missingEvidence() check.Evidence {
 		missing = check.Clients
 	}
 	if r.system.Has(system.EventLog) {
+		if len(r.course.Nodes) == 1 && r.plan.Cluster.Nodes == 1 {
+			missing |= check.Peers
+		}
 		return missing
 	}
 	if missing&check.Clients != 0 {

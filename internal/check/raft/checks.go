@@ -25,10 +25,10 @@ func With(workload ...check.Check) []check.Check {
 func ofNodes() []check.Check {
 	return []check.Check{
 		{
-			Name: "heartbeat-rate", Needs: "heartbeat counters", From: check.Heartbeats, Examine: heartbeatRate,
+			Name: "heartbeat-rate", Needs: "heartbeat counters", From: check.Heartbeats | check.Peers, Examine: heartbeatRate,
 		},
 		{
-			Name: "heartbeat-agreement", Needs: "heartbeats", From: check.EventLog, Examine: heartbeatAgreement,
+			Name: "heartbeat-agreement", Needs: "heartbeats", From: check.EventLog | check.Peers, Examine: heartbeatAgreement,
 		},
 		{
 			Name: "commit-progress", Needs: "commits while a majority was connected", From: check.EventLog, Examine: commitProgress,
@@ -73,13 +73,13 @@ func ofNodes() []check.Check {
 func ofWire() []check.Check {
 	return []check.Check{
 		{
-			Name: "witness", Needs: "messages", From: check.EventLog, Examine: wireRules,
+			Name: "witness", Needs: "messages", From: check.EventLog | check.Peers, Examine: wireRules,
 		},
 		{
-			Name: "witness-agreement", Needs: "votes or leaders on the wire", From: check.EventLog, Examine: witnessAgreement,
+			Name: "witness-agreement", Needs: "votes or leaders on the wire", From: check.EventLog | check.Peers, Examine: witnessAgreement,
 		},
 		{
-			Name: "traffic-agreement", Needs: "received messages", From: check.EventLog, Examine: trafficAgreement,
+			Name: "traffic-agreement", Needs: "received messages", From: check.EventLog | check.Peers, Examine: trafficAgreement,
 		},
 	}
 }

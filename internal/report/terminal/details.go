@@ -64,7 +64,7 @@ func notObserved(results []runfolder.Result) map[string][]string {
 		reason := "the system does not show enough"
 		if f.Lacks != "" {
 			reason = "the system file has no key " + f.Lacks
-		} else if f.Summary == check.NoClients {
+		} else if f.Summary == check.NoClients || f.Summary == check.NoPeers {
 			reason = f.Summary
 		}
 		if !judged[f.Check] {

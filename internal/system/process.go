@@ -1,6 +1,7 @@
 package system
 
 import (
+	"cmp"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -63,45 +64,71 @@ func (s *System) PortsOf(process string) []string {
 // Programs returns the programs that starting and watching the nodes needs, each once. Those that differ from node to node are left out,
 // and so are those in images.
 func (s *System) Programs() []string {
-	var commands [][]string
+	var programs []string
+	for _, p := range s.programs() {
+		if !strings.Contains(p.name, "${") && !slices.Contains(programs, p.name) {
+			programs = append(programs, p.name)
+		}
+	}
+	return programs
+}
+
+// PlaceOfProgram returns the file and the key that name one of [System.Programs], as in "shop.yaml: command"; "" for any other.
+func PlaceOfProgram(s *System, name string) string {
+	for _, p := range s.programs() {
+		if p.name == name {
+			return cmp.Or(s.file, s.Name) + ": " + p.key
+		}
+	}
+	return ""
+}
+
+// program is the first word of a command, and the key that has the command.
+type program struct{ name, key string }
+
+func (s *System) programs() []program {
+	var all []program
+	add := func(key string, command []string) {
+		if len(command) > 0 {
+			all = append(all, program{s.Here(command[0]), key})
+		}
+	}
 	var inits []Init
 	for _, own := range s.withoutImages() {
-		commands, inits = append(commands, own.Command, words(own.Ready.Run)), slices.Concat(inits, own.Init)
+		add("command", own.Command)
+		add("ready", words(own.Ready.Run))
+		inits = append(inits, own.Init...)
 	}
 	for _, role := range s.Roles {
 		if s.containerOf(role).HasImage() {
 			continue
 		}
 		if inits = slices.Concat(inits, role.Init); role.Ready != nil {
-			commands = append(commands, words(role.Ready.Run))
+			add("ready", words(role.Ready.Run))
 		}
 	}
 	for _, step := range inits {
-		commands = append(commands, step.Run)
+		add("init", step.Run)
 	}
 	for _, own := range s.withoutImages() {
 		for _, name := range own.ProcessNames()[1:] {
-			commands = append(commands, own.Processes[name].Command, words(own.Processes[name].Ready.Run))
+			add("processes", own.Processes[name].Command)
+			add("processes", words(own.Processes[name].Ready.Run))
 		}
 		for _, st := range own.Status {
-			commands = append(commands, words(st.Run))
+			add("status", words(st.Run))
 		}
 	}
-	for _, call := range slices.Concat(s.Setup, s.Healthy) {
-		if !s.Of(0).HasImage() {
-			commands = append(commands, call.Run)
-		}
+	if s.Of(0).HasImage() {
+		return all
 	}
-	var programs []string
-	for _, command := range commands {
-		if len(command) == 0 {
-			continue
-		}
-		if name := s.Here(command[0]); !strings.Contains(name, "${") && !slices.Contains(programs, name) {
-			programs = append(programs, name)
-		}
+	for _, call := range s.Setup {
+		add("setup", call.Run)
 	}
-	return programs
+	for _, call := range s.Healthy {
+		add("healthy", call.Run)
+	}
+	return all
 }
 
 // words returns the words of an optional command.

@@ -122,6 +122,7 @@ type System struct {
 	// LikelySuites are the services of such a file that seem to run its tests.
 	LikelySuites []string
 
+	file   string // as the user has named it
 	folder string
 	suite  Role // the service that Tests.SuiteService names; it is not among Roles
 }
@@ -222,7 +223,7 @@ func parse(name, tests string, read func(*System, func(yamlfile.Value)) error) (
 	if err != nil {
 		return nil, err
 	}
-	s := &System{Nodes: 3, folder: folder}
+	s := &System{Nodes: 3, file: name, folder: folder}
 	validate := func(v yamlfile.Value) {
 		if tests != "" {
 			s.UseTests(tests)

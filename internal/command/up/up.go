@@ -221,5 +221,7 @@ func portTaken(err error) error {
 	if !strings.Contains(err.Error(), syscall.EADDRINUSE.Error()) {
 		return err
 	}
-	return shell.Usage("%w\nif another cluster is up, stop it with %s down, with the --dir that it was started with, or give --free-ports; otherwise free that port", err, shell.Program())
+	cause := strings.ReplaceAll(err.Error(), " (give another address with --listen)", "") // that is the proxy's flag
+	return shell.Usage("%s\nif you have started raftnode and chaosproxy by hand, stop them; if another cluster is up, stop it with %s down and its --dir; or give --free-ports",
+		cause, shell.Program())
 }

@@ -111,6 +111,9 @@ func (c *Composer) announcePass(what string, failures int, limit time.Duration) 
 	return c.o.Doing.Begin(what + ", " + activity.About(c.suiteTime))
 }
 
+// commandNotFound is how a shell ends if it cannot find a program.
+const commandNotFound = "exit status 127"
+
 func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bool) error {
 	said := fmt.Sprintf("%s (%s)", cmp.Or(crash.WithCause(last.Last, last.Said), "no output"), last.How)
 	output := fmt.Sprintf("its output is in %sstdout.log and stderr.log", c.o.Dir.Path(last.Logs))
@@ -126,6 +129,9 @@ func (c *Composer) unfitError(last runfolder.Execution, passes int, disturbed bo
 	remedy := "correct the suite, or the ports that the services publish"
 	if c.o.SuiteService != nil {
 		remedy = "correct the command of its service, or the names and ports that it calls"
+	}
+	if last.How == commandNotFound {
+		remedy = "install that command, or correct its name"
 	}
 	if passes > 0 {
 		what = "it passed only the first time"

@@ -50,9 +50,22 @@ func (p Programs) Find(name string) (string, error) {
 	case !errors.Is(err, exec.ErrNotFound) && (install == "" || !errors.Is(err, os.ErrNotExist)):
 		return "", err
 	case install != "":
-		return "", fmt.Errorf("%s is not installed: run %s", name, install)
+		return "", fmt.Errorf("%s%s is not installed: run %s", p.searched(name), name, install)
 	}
-	return "", fmt.Errorf("%s is not installed: install it, or write its path in the system file", name)
+	return "", fmt.Errorf("%s%s is not installed: install it, or write its path in the system file", p.searched(name), name)
+}
+
+// searched says where a missing program is named and where it was looked for, because its name may only be misspelt.
+func (p Programs) searched(name string) string {
+	place := system.PlaceOfProgram(p.System, name)
+	if place == "" {
+		return ""
+	}
+	if strings.ContainsRune(name, '/') {
+		return place + ": "
+	}
+	folders := slices.DeleteFunc(slices.Concat([]string{p.Bin}, p.Folders(), []string{"PATH"}), func(folder string) bool { return folder == "" })
+	return fmt.Sprintf("%s: looked in %s, but ", place, strings.Join(folders, " and "))
 }
 
 func (Programs) File(path string) string { return path }

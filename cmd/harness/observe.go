@@ -26,7 +26,7 @@ func newObserveCommand() *cobra.Command {
 		Short: "Judge a running raftnode cluster by its metrics",
 		Long: "Scrape raftnodes that you have started yourself, and judge heartbeats, commits and one leader for each term.\n" +
 			"Give the ADDRESS of each member: the HOST:PORT where it listens for clients, or its URL. Only --write changes the cluster.\n" +
-			"If a member does not answer, or the cluster has no leader at the end, the verdict is unknown.",
+			"The verdict is unknown if a member does not answer, if there is a second cluster, or if the cluster can commit nothing at the end.",
 		Example: "  harness observe --local 3 --write probe\n" +
 			"  harness observe a:8101 b:8101 c:8101 --tls-ca ca.crt --token-file token",
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -53,6 +53,7 @@ func newObserveCommand() *cobra.Command {
 	cmd.Flags().DurationVar(&o.For, "for", 5*time.Second, "how long to watch")
 	cmd.Flags().DurationVar(&o.Wait, "wait", 15*time.Second, "how long to wait first until all nodes answer and have a leader")
 	cmd.Flags().StringVar(&o.WriteKey, "write", "", "overwrite this `key` up to ten times a second, to test that writes commit")
+	cmd.Flags().StringVar(&o.Out, "out", "", "write a report, result.json and junit.xml into a new folder in this `folder`")
 	cmd.Flags().StringVar(&o.CAFile, "tls-ca", "", "PEM file with the authorities that sign the nodes' certificates; or set "+nodeCAVariable)
 	cmd.Flags().StringVar(&o.TokenFile, "token-file", "", "file whose first line is a token that the nodes accept; or set "+nodeTokenVariable)
 	return cmd

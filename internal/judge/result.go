@@ -24,6 +24,9 @@ func (j *judgment) describe(e *check.Run) runfolder.Result {
 		Workload: j.answers.workload.Name, Still: j.cpu.waited.Seconds(), HeartbeatPeak: raft.HeartbeatPeak(e.Samples),
 		Committed: raft.Committed(e.Samples), ElectionsWon: raft.ElectionsWon(e.Samples), ExpectsFailure: j.plan.ExpectFail != nil,
 	}
+	if j.system.Has(system.EventLog) {
+		result.Churn, result.Reigns = measureChurn(e, c)
+	}
 	result.Promises = append(j.answers.workload.Concerning(j.system.Promises), j.writes.promises()...)
 	for _, op := range e.History {
 		if op.Outcome == load.OK && !op.Final && !op.Setup {
@@ -57,7 +60,9 @@ func (j *judgment) summaryOfPass(result *runfolder.Result) string {
 		words = append(words, system.OnlyHealth)
 	}
 	summary := strings.Join(words, ", ")
-	if j.system.Has(system.Leader) && j.system.Has(system.Elections) {
+	if result.Churn != nil {
+		summary = strings.TrimPrefix(summary+"; "+result.Churn.String(), "; ")
+	} else if j.system.Has(system.Leader) && j.system.Has(system.Elections) {
 		summary = strings.TrimPrefix(summary+"; "+plural.Count(result.Elections, "election"), "; ")
 	}
 	for _, figure := range figures(j.plan, result.Findings) {

@@ -50,6 +50,9 @@ func (s *Launcher) CreateFolder() (string, error) {
 // CheckName is the name for judged histories of other programs; see [CreateNew].
 func CheckName(n int) string { return folderName(fmt.Sprint("check-", n)) }
 
+// ObservationName is the name for what "harness observe" has seen; see [CreateNew].
+func ObservationName(n int) string { return numbered(folderName("observe"), "-", n) }
+
 // StoreName is the name for a run in Maelstrom's store, which follows Jepsen's; see [CreateNew].
 func StoreName(n int) string {
 	return time.Now().Format("20060102T150405.000-0700") + strings.Repeat("x", n-1)

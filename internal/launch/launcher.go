@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/report/dashboards"
 	"whitewater/internal/report/sweep"
 	"whitewater/internal/runner"
 	"whitewater/internal/system"
@@ -68,7 +69,9 @@ type Launcher struct {
 	Trials    *trial.Trials // makes every run
 	Accepted  known.List    // from KnownFindings
 
-	images *image.Cache // stays open as long as the launcher exists; nil without images
+	images     *image.Cache      // stays open as long as the launcher exists; nil without images
+	hasIndex   bool              // Run will write a page that lists the reports
+	dashboards *dashboards.Relay // nil: nobody watches
 }
 
 // New resolves the choices for a system, which it changes. It tells "out" what will not run as asked. "scenarios" is nil if the caller

@@ -5,7 +5,7 @@ import (
 	"whitewater/internal/report/terminal"
 )
 
-// parts separates the catalogue's scenarios with a planted bug from the others. It returns nil unless a run has both kinds.
+// parts separates the catalogue's scenarios that expect a failure from the others. It returns nil unless a run has both kinds.
 func parts(all []Scenario) []terminal.Part {
 	var sound, broken []string
 	for _, one := range all {
@@ -23,6 +23,6 @@ func parts(all []Scenario) []terminal.Part {
 	}
 	return []terminal.Part{
 		{Scenarios: sound, Heading: "Correct nodes, " + plural.Count(len(sound), "scenario") + ". Each passes if the cluster keeps its promises."},
-		{Scenarios: broken, Heading: "Nodes that are broken on purpose, " + plural.Count(len(broken), "scenario") + ". Each passes if a check catches the planted bug."},
+		{Scenarios: broken, Heading: "Expected failures, " + plural.Count(len(broken), "scenario") + ". Each has a planted bug or a wrong setup, and passes if a check catches that."},
 	}
 }

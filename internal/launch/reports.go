@@ -21,21 +21,44 @@ const indexFile = "index.html"
 
 // WriteReport writes the report of one scenario and notes it in the result. A report that cannot be written does not change the verdict.
 func WriteReport(result *runfolder.Result, screen *terminal.Terminal) {
-	story, err := WritePage(result.Folder)
+	writeReport(result, isListed(result.Folder), screen)
+}
+
+func writeReport(result *runfolder.Result, hasIndex bool, screen *terminal.Terminal) {
+	run, err := writePage(result.Folder, hasIndex)
 	if err != nil {
 		screen.Warn("no report: " + err.Error())
 		return
 	}
-	result.Report, result.Story = filepath.Join(result.Folder, runfolder.ReportFile), story
+	result.Report, result.Story = filepath.Join(result.Folder, runfolder.ReportFile), run.Story
+	result.Description = run.Description
+	result.PlantedBug = run.PlantedBug
 }
 
 // WritePage writes the report of the run in a folder, and returns the run in one sentence.
 func WritePage(dir string) (story string, err error) {
-	run, err := view.Read(dir)
+	run, err := writePage(dir, isListed(dir))
 	if err != nil {
 		return "", err
 	}
-	return run.Story, WriteFile(filepath.Join(dir, runfolder.ReportFile), func(w io.Writer) error { return page.Write(w, run) })
+	return run.Story, nil
+}
+
+func writePage(dir string, hasIndex bool) (*view.Run, error) {
+	run, err := view.Read(dir)
+	if err != nil {
+		return nil, err
+	}
+	if hasIndex {
+		run.Index = "../" + indexFile
+	}
+	return run, WriteFile(filepath.Join(dir, runfolder.ReportFile), func(w io.Writer) error { return page.Write(w, run) })
+}
+
+// isListed reports whether the folder of a run lies beside an index.
+func isListed(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "..", indexFile))
+	return err == nil
 }
 
 // ReportMoved judges a run again in its new folder, so that its report has the right paths. It returns the run in one sentence.
@@ -61,9 +84,7 @@ func WriteIndex(run page.Index, folder string, results []runfolder.Result, scree
 		return results[0].Report
 	}
 	for _, r := range results {
-		e := page.Entry{
-			Name: r.Name(), Verdict: r.Verdict, Planted: r.Caught != nil, Story: r.Story, Summary: r.Summary, Seconds: r.Seconds, Seed: r.Seed, Again: r.Again,
-		}
+		e := page.EntryOf(r)
 		if r.Report != "" {
 			e.Link = linkTo(r)
 		}

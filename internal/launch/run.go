@@ -27,6 +27,8 @@ func (s *Launcher) Run(ctx context.Context, out io.Writer) (check.Verdict, error
 	style := StyleOf(out)
 	style.Brief = s.sweeps()
 	screen := terminal.NewTerminal(out, style)
+	s.hasIndex = len(s.Scenarios) > 1
+	defer s.joinDashboards(ctx, out, screen)()
 	screen.Planned(len(s.Scenarios))
 	terminal.Divide(screen, parts(s.Scenarios)...)
 	results := make([]runfolder.Result, len(s.Scenarios))

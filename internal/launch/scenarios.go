@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/base/typo"
 	"whitewater/internal/launch/labnode"
 	"whitewater/internal/plan"
 	"whitewater/internal/system"
@@ -91,9 +92,21 @@ func find(all []*plan.Plan, arg string) ([]Scenario, error) {
 	}
 	i := slices.IndexFunc(all, func(s *plan.Plan) bool { return s.Name == plan.CurrentName(arg) })
 	if i < 0 {
-		return nil, fmt.Errorf("no scenario is called %q: %s list shows their names; the path of a file must end in .yaml", arg, shell.Program())
+		return nil, unknownScenario(all, arg)
 	}
 	return []Scenario{{Plan: all[i], Named: true}}, nil
+}
+
+func unknownScenario(all []*plan.Plan, name string) error {
+	var names []string
+	for _, s := range all {
+		names = append(names, s.Name)
+	}
+	advice := fmt.Sprintf("%s list shows their names; the path of a file must end in .yaml", shell.Program())
+	if guess := typo.Guess(name, names); guess != "" {
+		advice = guess + " " + advice
+	}
+	return fmt.Errorf("no scenario is called %q: %s", name, advice)
 }
 
 // keepSupported keeps the scenarios that the system supports, as the choices change them, and prints why the others do not run.

@@ -18,14 +18,18 @@ import (
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
+	"whitewater/internal/runner"
 	"whitewater/internal/trial"
 )
 
 // Judge settles the verdict of a scenario. Each try has a new subfolder. Judge prints and reports each try, and returns the last.
 func (s *Launcher) Judge(ctx context.Context, one Scenario, folder string, screen *terminal.Terminal) (runfolder.Result, error) {
 	t := &tries{launcher: s, one: one, folder: folder, screen: screen}
+	t.watcher = s.watcherOf(ctx, t.name())
 	result, err := t.end(t.settle(ctx))
-	screen.Ended(result)
+	if !runfolder.NeverBegan(result) { // the summary counts those
+		screen.Ended(result)
+	}
 	if _, ok := errors.AsType[*runfolder.NeedError](err); ok { // it ends the tries of this scenario, and nothing else
 		err = nil
 	}
@@ -38,6 +42,7 @@ type tries struct {
 	one      Scenario
 	folder   string
 	screen   *terminal.Terminal
+	watcher  func(runner.Live) (runner.Observer, error) // may be nil
 	present  trial.Spec
 }
 
@@ -101,7 +106,7 @@ func (t *tries) spec(try int, seed uint64) trial.Spec {
 	s := t.launcher
 	spec := trial.Spec{
 		Plan: t.one.Plan, Dir: folderOfTry(t.folder, t.one, try), Seed: seed, Try: try,
-		StepPause: s.StepPause, Watch: s.Watch, Holder: s.Holder,
+		StepPause: s.StepPause, Watch: t.watcher, Holder: s.Holder,
 		Progress: func(p stage.Progress) { t.screen.Progress(t.name(), p) },
 	}
 	if s.Again != nil {
@@ -122,13 +127,15 @@ func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 	}
 	result.Scenario = t.one.Name
 	result.ExpectsFailure = t.one.ExpectFail != nil
+	result.PlantedBug = t.one.Cluster.Mutant
+	result.Description = t.one.Description
 	result.File = t.one.File
 	result.Settings = t.one.settings
 	result.Seed = t.present.Seed
 	result.Again = t.present.Again
 	result.Notes = labnode.Cite(s.Notes, t.one.Notes)
 	if hasRun && result.Folder != "" {
-		WriteReport(&result, t.screen)
+		writeReport(&result, s.hasIndex, t.screen)
 		s.acceptKnown(t.one.Plan, &result, leftUndone)
 		s.deleteData(result, t.screen)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/churn"
 	"whitewater/pkg/harness/record"
 )
 
@@ -57,8 +58,14 @@ type Result struct {
 	// Committed is the highest commit index, and ElectionsWon the number of elections that were won, both by the nodes' metrics.
 	Committed    int `json:"committed,omitempty"`
 	ElectionsWon int `json:"elections_won,omitempty"`
+	// Churn and Reigns are known if the nodes write events, and one of them has led.
+	Churn  *churn.Churn  `json:"churn,omitempty"`
+	Reigns []churn.Reign `json:"reigns,omitempty"`
 	// ExpectsFailure says that the scenario has expect_fail.
 	ExpectsFailure bool `json:"expects_failure,omitempty"`
+	// Description is that of the scenario, and PlantedBug the one that its nodes were given, if any; both are set by the caller.
+	Description string `json:"-"`
+	PlantedBug  string `json:"-"`
 	// Gaps are the blind spots of a checklist; set by the caller.
 	Gaps []Gap `json:"-"`
 }
@@ -72,6 +79,9 @@ func (g Gap) String() string { return g.Name + ": " + g.Text }
 func (r Result) Name() string {
 	return cmp.Or(r.File, r.Scenario) + r.Settings
 }
+
+// NeverBegan reports whether an interrupt came before the scenario's turn.
+func NeverBegan(r Result) bool { return r.Interrupted && r.Folder == "" && r.Model == "" }
 
 // MoreThanExpected begins the summary of a run that has shown its expected failure and another bug.
 const MoreThanExpected = "more has failed than expected: "

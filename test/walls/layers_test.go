@@ -60,6 +60,8 @@ func objection(from, dir string) string {
 	switch {
 	case from == "driver/raftnode" && dir == "pkg/kv/client": // it uses the client as an application does
 		return ""
+	case from == "command/observer" && dir == "pkg/kv/overview": // it reads /v1/nodes as raftnode status does
+		return ""
 	case withinAny(dir, "pkg/raft pkg/kv mutants"):
 		return "the harness must test nodes only through their processes and APIs"
 	case within(dir, "pkg/harness") && !slices.Contains(shared(), dir):

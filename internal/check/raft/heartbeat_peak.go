@@ -34,12 +34,17 @@ func peakOf(s observe.Sample) int {
 // HeartbeatsBetween returns the mean rate to the peer that got the most heartbeats between two samples of one process, and the peak of
 // that process so far. The times of scrapes are inexact, so the rate is capped at the peak.
 func HeartbeatsBetween(first, last observe.Sample) (perSecond float64, peak int) {
-	seconds := max(1, float64(last.End()-first.End())/1e9)
+	seconds := float64(max(1, last.End()-first.End())) / 1e9
 	for _, key := range heartbeatCounters([]observe.Sample{last}) {
 		perSecond = max(perSecond, (last.Series[key]-first.Series[key])/seconds)
 	}
 	peak = peakOf(last)
 	return min(perSecond, float64(peak)), peak
+}
+
+// AtProcessStart returns the sample that a process would have given when it started: all its counters were 0.
+func AtProcessStart(s observe.Sample) observe.Sample {
+	return observe.Sample{Node: s.Node, Start: s.Start, Mono: s.End() - int64(s.Series[monotonicSeconds]*1e9)}
 }
 
 // peakAboveLimit reports whether a process has counted too many heartbeats to a peer within one second. It returns the highest count,

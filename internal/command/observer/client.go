@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/network/web"
 	"whitewater/pkg/bearer"
 	"whitewater/pkg/certs"
+	"whitewater/pkg/kv/overview"
 )
 
 // patience is how long a request, or the commit of an entry, may take on a busy host.
@@ -57,18 +58,10 @@ func (c *client) send(ctx context.Context, method, url, body string) (web.Answer
 	return answer, err
 }
 
-// status is what a node says about itself at /v1/status.
-type status struct {
-	ID      string   `json:"id"`
-	Cluster string   `json:"cluster"`
-	Leader  string   `json:"leader"`
-	Members []string `json:"members"`
-}
-
-// status asks a node who it is. The error is a [shell.UsageError] if waiting cannot help.
-func (c *client) status(ctx context.Context, base string) (status, error) {
-	var s status
-	answer, err := c.send(ctx, http.MethodGet, base+"/v1/status", "")
+// view asks a node for the state of its cluster. The error is a [shell.UsageError] if waiting cannot help.
+func (c *client) view(ctx context.Context, base string) (overview.Cluster, error) {
+	var s overview.Cluster
+	answer, err := c.send(ctx, http.MethodGet, base+"/v1/nodes", "")
 	untrusted, _ := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
 	case untrusted != nil:
@@ -86,7 +79,7 @@ func (c *client) status(ctx context.Context, base string) (status, error) {
 	case answer.Status >= http.StatusInternalServerError:
 		return s, fmt.Errorf("status %d", answer.Status)
 	}
-	if json.Unmarshal(answer.Body, &s) != nil || s.ID == "" {
+	if json.Unmarshal(answer.Body, &s) != nil || s.Node(s.Asked) == nil || s.Node(s.Asked).State == nil {
 		return s, shell.Usage("%s did not return the status of a raftnode: give the address of its --http-listen", base)
 	}
 	return s, nil

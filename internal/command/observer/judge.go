@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"whitewater/internal/base/plural"
@@ -18,13 +19,13 @@ func judge(ctx context.Context, seen *observation) []check.Finding {
 	if len(seen.run.Nodes) == 0 {
 		return findings
 	}
-	findings = append(findings, leadership(seen))
+	findings = append(findings, health(seen), leadership(seen))
 	for _, c := range raft.With() {
 		switch c.Name {
 		case "heartbeat-rate":
 			findings = append(findings, heartbeats(seen, c.Judge(ctx, seen.run)))
 		case "commit-progress":
-			findings = append(findings, progress(seen, c.Judge(ctx, seen.run)))
+			findings = append(findings, withFailedWrites(progress(seen, c.Judge(ctx, seen.run)), seen.writes))
 		case "commit-monotonic", "applied-behind-commit", "election-safety", "term-monotonic":
 			findings = append(findings, c.Judge(ctx, seen.run))
 		}
@@ -66,13 +67,31 @@ func coverage(seen *observation) []check.Finding {
 	return []check.Finding{finding("nodes", check.Pass, "every member answered every scrape")}
 }
 
+// health has the problems that raftnode status names at the end. They break no rule, and the user's faults may be their cause.
+func health(seen *observation) check.Finding {
+	if seen.cluster == nil {
+		return finding("health", check.Unknown, "no node answered at the end")
+	}
+	problems := slices.Clone(seen.cluster.Problems)
+	for i := range problems {
+		problems[i] = strings.TrimSuffix(problems[i], ".")
+	}
+	f := finding("health", check.Pass, "the nodes are one cluster, which can commit")
+	if !seen.cluster.Works() {
+		f = finding("health", check.Unknown, "%s", problems[0])
+		problems = problems[1:]
+	}
+	f.Notes = problems
+	return f
+}
+
 // leadership keeps a cluster without a leader from passing, although it breaks no rule.
 func leadership(seen *observation) check.Finding {
 	leader := seen.leader()
 	if leader == "" {
-		return finding("leader", check.Unknown, "no leader was seen with a majority at the end: raftnode status says what is wrong")
+		return finding("leader", check.Unknown, "no leader was seen with a majority at the end; %v", seen.churn)
 	}
-	return finding("leader", check.Pass, "a majority follows %s at the end", leader)
+	return finding("leader", check.Pass, "a majority follows %s at the end; %v", leader, seen.churn)
 }
 
 // heartbeats corrects the finding for a cluster of one node. Without events, the check assumes that each node has peers.
@@ -99,6 +118,15 @@ func progress(seen *observation, f check.Finding) check.Finding {
 		return finding(f.Check, check.NotObserved, "nothing was committed meanwhile: --write KEY tests whether writes commit")
 	case f.Verdict == check.Pass:
 		f.Measured = fmt.Sprintf("the commit index advanced from %.0f to %.0f", before, after)
+	}
+	return f
+}
+
+// withFailedWrites names the writes that failed, also if later ones succeeded.
+func withFailedWrites(f check.Finding, w writes) check.Finding {
+	if w.failed > 0 {
+		f.Notes = append(f.Notes, fmt.Sprintf("%d of %s failed, and none was acknowledged for up to %.1f s; the first error: %v",
+			w.failed, plural.Count(w.failed+w.acknowledged, "write"), w.longestGap.Seconds(), w.firstErr))
 	}
 	return f
 }

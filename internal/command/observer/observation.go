@@ -1,17 +1,15 @@
 package observer
 
 import (
-	"strings"
-
 	"whitewater/internal/check"
-	"whitewater/internal/evidence/observe"
+	"whitewater/internal/evidence/churn"
+	"whitewater/pkg/kv/overview"
 )
 
 const (
 	termMetric      = "raft_term"
 	roleMetric      = "raft_role"
 	leaderMetric    = "raft_known_leader"
-	membersMetric   = "raft_members"
 	commitMetric    = "raft_commit_index"
 	lastIndexMetric = "raft_last_log_index"
 )
@@ -19,7 +17,7 @@ const (
 // judgedMetrics returns the metrics that this package and its checks read.
 func judgedMetrics() []string {
 	return []string{
-		termMetric, roleMetric, leaderMetric, membersMetric, commitMetric, lastIndexMetric,
+		termMetric, roleMetric, leaderMetric, commitMetric, lastIndexMetric,
 		"process_start_time_seconds", "raft_monotonic_seconds", "raft_last_won_term", "raft_applied_index", "raft_snapshot_index",
 		"raft_heartbeats_sent_total", "raft_heartbeats_per_second_max",
 	}
@@ -29,8 +27,11 @@ func judgedMetrics() []string {
 type observation struct {
 	nodes       []node
 	members     []string
-	run         *check.Run // has the samples
+	run         *check.Run        // has the samples
+	cluster     *overview.Cluster // at the end; nil: no node answered then
 	writes      writes
+	churn       *churn.Churn // nil: no node has answered
+	reigns      []churn.Reign
 	interrupted bool
 }
 
@@ -58,33 +59,8 @@ func (o *observation) commitAt(mono int64) float64 {
 
 // leader returns the node that a majority of the voters follows at the end; "" if there is none.
 func (o *observation) leader() string {
-	for _, name := range o.run.Nodes {
-		own := o.final(name)
-		if current(own, roleMetric, "role") != observe.RoleLeader {
-			continue
-		}
-		supporters := 0.0
-		for _, other := range o.run.Nodes {
-			series := o.final(other)
-			follows := current(series, leaderMetric, "leader") == name && series[termMetric] == own[termMetric]
-			if follows && current(series, roleMetric, "role") != "learner" {
-				supporters++
-			}
-		}
-		if supporters > own[observe.Key(membersMetric, "suffrage", "voter")]/2 {
-			return name
-		}
+	if o.cluster == nil {
+		return ""
 	}
-	return ""
-}
-
-// current reads a metric that has one series for each possible value. It returns the label of the series that is 1, or "".
-func current(series map[string]float64, metric, label string) string {
-	for key, value := range series {
-		if value == 1 && strings.HasPrefix(key, metric+"{") {
-			text, _ := observe.Label(key, label)
-			return text
-		}
-	}
-	return ""
+	return string(o.cluster.Leader)
 }

@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/churn"
 	"whitewater/internal/evidence/observe"
 	"whitewater/pkg/harness/record"
 )
@@ -33,19 +34,30 @@ func Observe(ctx context.Context, o Options, out io.Writer) (check.Verdict, erro
 	if err := awaitCluster(ctx, c, nodes, o.Wait); err != nil {
 		return check.Unknown, err
 	}
+	folder, err := createFolder(o.Out)
+	if err != nil {
+		return check.Unknown, err
+	}
 	seen, err := watch(ctx, c, nodes, o)
 	if err != nil {
 		return check.Unknown, err
 	}
 	findings := judge(context.WithoutCancel(ctx), seen)
 	_, err = io.WriteString(out, nodeTable(seen)+"\n"+findingTable(findings)+"\n"+conclusion(findings)+"\n")
+	if err == nil && folder != "" {
+		var report string
+		if report, err = writeFolder(seen, resultOf(seen, findings, folder)); err == nil {
+			_, err = fmt.Fprintln(out, "report: ", report)
+		}
+	}
 	return check.Worst(findings), err
 }
 
 // watch scrapes the nodes that have answered. The others stay out, because they may belong to another cluster.
 func watch(ctx context.Context, c *client, nodes []node, o Options) (*observation, error) {
 	seen := &observation{nodes: nodes, run: &check.Run{OnlyMetrics: true}}
-	watched := answering(nodes)
+	answered := answering(nodes)
+	watched := slices.DeleteFunc(answering(nodes), func(n node) bool { return n.isStranger })
 	if len(watched) == 0 {
 		return seen, nil
 	}
@@ -77,8 +89,10 @@ func watch(ctx context.Context, c *client, nodes []node, o Options) (*observatio
 	scrapeAll(uninterrupted, scraper, seen.run.Nodes)
 	seen.run.Samples = scraper.Samples()
 	seen.run.End = record.Monotonic()
-	identify(uninterrupted, c, watched) // a member may have joined
-	seen.members = membersOf(slices.Concat(nodes, watched))
+	seen.churn, seen.reigns = churn.OfSamples(seen.run.Samples, seen.run.Start, seen.run.End)
+	identify(uninterrupted, c, answered) // a member may have joined
+	seen.members = membersOf(slices.Concat(nodes, answered))
+	seen.cluster = merge(answered)
 	return seen, nil
 }
 

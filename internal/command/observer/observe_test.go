@@ -2,6 +2,7 @@ package observer
 
 import (
 	"context"
+	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -17,6 +18,8 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
+	"whitewater/pkg/kv/overview"
+	"whitewater/pkg/raft/protocol"
 )
 
 // fakeNode serves the pages of a raftnode.
@@ -29,7 +32,10 @@ type fakeNode struct {
 	step                      int // each scrape changes the commit index by this
 	scrapes, failingScrape    int
 	puts, putStatus           int
-	down                      bool
+	down, full                bool
+	directory                 string
+	learner                   protocol.NodeID
+	second                    *overview.SecondCluster
 }
 
 func (n *fakeNode) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -46,8 +52,8 @@ func (n *fakeNode) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			n.commit++
 		}
 		w.WriteHeader(n.putStatus)
-	case r.URL.Path == "/v1/status":
-		fmt.Fprintf(w, `{"id":%q,"cluster":%q,"leader":%q,"members":["n1","n2","n3"]}`, n.id, n.cluster, n.leader)
+	case r.URL.Path == "/v1/nodes":
+		_ = json.NewEncoder(w).Encode(n.view())
 	default:
 		n.scrapes++
 		n.commit += n.step
@@ -56,6 +62,24 @@ func (n *fakeNode) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		fmt.Fprintf(w, fakeMetrics, n.scrapes, n.role, n.leader, n.won, n.commit, n.commit+n.uncommitted, n.heartbeatPeak)
 	}
+}
+
+// view has only the node's own state, as if it could not reach the others.
+func (n *fakeNode) view() overview.Cluster {
+	view := overview.Cluster{ID: n.cluster, Asked: protocol.NodeID(n.id), Directories: []string{n.directory}}
+	for _, id := range []protocol.NodeID{"n1", "n2", "n3"} {
+		view.Nodes = append(view.Nodes, overview.Node{ID: id, Suffrage: protocol.Voter, Error: "no reply"})
+	}
+	if n.learner != "" {
+		view.Node(n.learner).Suffrage = protocol.Learner
+	}
+	if own := view.Node(view.Asked); own != nil {
+		index := protocol.Index(n.commit)
+		own.State = &overview.State{
+			Role: n.role, Term: 2, Leader: protocol.NodeID(n.leader), CommitIndex: index, AppliedIndex: index, DiskFull: n.full, SecondCluster: n.second,
+		}
+	}
+	return view
 }
 
 const fakeMetrics = `raft_term 2
@@ -135,7 +159,15 @@ func TestObserve_Verdicts(t *testing.T) {
 		"commit falls":    {func(c *fakeCluster) { c.n1.step = -1 }, check.Fail, `verdict: fail \(commit-monotonic\)`},
 		"stuck":           {func(c *fakeCluster) { c.n2.uncommitted = 1 }, check.Unknown, `stays at 1000`},
 		"no majority":     {func(c *fakeCluster) { c.n1.leader, c.n3.leader = "", "" }, check.Unknown, `unknown +leader`},
-		"only a learner":  {func(c *fakeCluster) { c.n1.leader, c.n3.role = "", "learner" }, check.Unknown, `unknown +leader`},
+		"only a learner":  {func(c *fakeCluster) { c.n1.leader, c.n1.learner = "", "n3" }, check.Unknown, `unknown +leader`},
+		"never joined":    {func(c *fakeCluster) { c.n3.leader, c.n3.commit = "", 0 }, check.Pass, `(?s)warning +health +n3 has never joined.* 1000 .*with 1 warning`},
+		"full disk":       {func(c *fakeCluster) { c.n2.full = true }, check.Unknown, `unknown +health +Writes fail`},
+		"split": {
+			func(c *fakeCluster) {
+				c.n3.directory, c.n3.won, c.n3.second = "old", 2, &overview.SecondCluster{Peers: []protocol.NodeID{"n2"}}
+			},
+			check.Unknown, `unknown +health +n3 has met a second cluster`,
+		},
 		"node down":       {func(c *fakeCluster) { c.n3.down = true }, check.Unknown, `did not answer at http.*\n.*member n3`},
 		"all down":        {func(c *fakeCluster) { c.n1.down, c.n2.down, c.n3.down = true, true, true }, check.Unknown, `no answer`},
 		"scrape fails":    {func(c *fakeCluster) { c.n3.failingScrape = 2 }, check.Unknown, `n3 did not answer 1 of`},
@@ -162,6 +194,21 @@ func TestObserve_RefusedWritesAreNoPass(t *testing.T) {
 	c.WriteKey = "k"
 	c.n2.putStatus = http.StatusInsufficientStorage
 	c.expect(t.Context(), t, check.Unknown, `after 0 acknowledged writes, n2 answered 507`)
+}
+
+func TestObserve_NamesFailedWritesAndKeepsAFolder(t *testing.T) {
+	t.Parallel()
+	c := newFakeCluster(t, httptest.NewServer)
+	c.WriteKey = "k"
+	c.Out = t.TempDir()
+	c.n1.putStatus = http.StatusServiceUnavailable
+	c.expect(t.Context(), t, check.Pass, `warning +commit-progress +1 of \d+ writes failed.*n1 answered 503`)
+	for name, want := range map[string]string{"report.html": "Longest without a leader", "result.json": `"leader_changes":0`, "junit.xml": "writes failed"} {
+		paths, _ := filepath.Glob(filepath.Join(c.Out, "*", name))
+		if text, err := os.ReadFile(strings.Join(paths, "")); err != nil || !strings.Contains(string(text), want) {
+			t.Errorf("%s: %v, want %q in it", name, err, want)
+		}
+	}
 }
 
 func TestObserve_InterruptionIsNoPass(t *testing.T) {
@@ -198,6 +245,7 @@ func TestObserve_RejectsBadInput(t *testing.T) {
 		"must be the HOST:PORT": func(c *fakeCluster) { c.Addresses[0] += "/metrics" },
 		"give each node once":   func(c *fakeCluster) { c.Addresses[0] = c.Addresses[1] },
 		"nodes of one cluster":  func(c *fakeCluster) { c.n3.cluster = "other" },
+		"with the same id":      func(c *fakeCluster) { c.n3.directory = "other" },
 		"status of a raftnode":  func(c *fakeCluster) { c.n3.id = "" },
 		"token is missing":      func(c *fakeCluster) { c.n3.token = "secret" },
 		"uses TLS":              func(c *fakeCluster) { c.CAFile = "" },

@@ -20,6 +20,7 @@ type Options struct {
 	For       time.Duration // how long to scrape
 	Wait      time.Duration // how long to wait for the nodes and a leader before that
 	WriteKey  string        // the key to overwrite; "": nothing is written
+	Out       string        // a new folder in this one gets the results; "": none are kept
 	TokenFile string
 	CAFile    string
 }

@@ -7,8 +7,10 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/observe"
 )
 
 // nodeTable shows each node as it was at the end.
@@ -16,15 +18,19 @@ func nodeTable(seen *observation) string {
 	rows := [][]string{{"NODE", "ROLE", "TERM", "LEADER", "COMMIT"}}
 	for _, n := range seen.nodes {
 		series := seen.final(n.name)
+		if n.isStranger {
+			rows = append(rows, []string{n.name, "other cluster", "-", "-", "-"})
+			continue
+		}
 		if n.err != nil || series == nil {
 			rows = append(rows, []string{n.name, "no answer", "-", "-", "-"})
 			continue
 		}
 		rows = append(rows, []string{
 			n.name,
-			current(series, roleMetric, "role"),
+			observe.State(series, roleMetric, "role"),
 			fmt.Sprintf("%.0f", series[termMetric]),
-			cmp.Or(current(series, leaderMetric, "leader"), "-"),
+			cmp.Or(observe.State(series, leaderMetric, "leader"), "-"),
 			fmt.Sprintf("%.0f", series[commitMetric]),
 		})
 	}
@@ -35,6 +41,9 @@ func findingTable(findings []check.Finding) string {
 	var rows [][]string
 	for _, f := range findings {
 		rows = append(rows, []string{string(f.Verdict), f.Check, cmp.Or(f.Measured, f.Summary)})
+		for _, note := range f.Notes {
+			rows = append(rows, []string{"warning", f.Check, note})
+		}
 	}
 	return table(rows)
 }
@@ -67,10 +76,18 @@ func conclusion(findings []check.Finding) string {
 	if verdict := check.Worst(findings); verdict != check.Pass {
 		return fmt.Sprintf("verdict: %s (%s)", verdict, checksWith(verdict))
 	}
+	text := "verdict: pass"
 	if unseen := checksWith(check.NotObserved); unseen != "" {
-		return fmt.Sprintf("verdict: pass (not observed: %s)", unseen)
+		text += fmt.Sprintf(" (not observed: %s)", unseen)
 	}
-	return "verdict: pass"
+	warnings := 0
+	for _, f := range findings {
+		warnings += len(f.Notes)
+	}
+	if warnings > 0 {
+		text += ", with " + plural.Count(warnings, "warning")
+	}
+	return text
 }
 
 // cause returns the innermost part of a request's error, such as "connection refused".

@@ -2,6 +2,7 @@ package observer
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -16,6 +17,9 @@ import (
 // writes is the result of --write.
 type writes struct {
 	acknowledged int
+	failed       int           // a redirect is no failure
+	longestGap   time.Duration // without an acknowledged write
+	firstErr     error
 	lastErr      error // nil: the last write was acknowledged
 }
 
@@ -24,18 +28,25 @@ type writes struct {
 func writeUntil(ctx context.Context, c *client, nodes []node, key string, end time.Time) writes {
 	var w writes
 	lateTries := 0
+	acknowledgedAt := time.Now()
 	for turn := 0; ; {
 		target := nodes[turn%len(nodes)]
 		answer, err := c.send(context.WithoutCancel(ctx), http.MethodPut, target.url+"/v1/kv/"+url.PathEscape(key), strconv.Itoa(w.acknowledged))
 		isRedirect := answer.Status == http.StatusTemporaryRedirect
+		w.longestGap = max(w.longestGap, time.Since(acknowledgedAt))
 		switch {
 		case err != nil:
 			w.lastErr = fmt.Errorf("%s did not answer (%s)", target.name, cause(err.Error()))
 		case answer.Status == http.StatusOK:
 			w.lastErr = nil
 			w.acknowledged++
+			acknowledgedAt = time.Now()
 		case !isRedirect || w.lastErr == nil: // the leader's error tells more than a follower's redirect
 			w.lastErr = fmt.Errorf("%s answered %d %s", target.name, answer.Status, phrase.Cut(string(bytes.TrimSpace(answer.Body)), phrase.MaxLine))
+		}
+		if w.lastErr != nil && !isRedirect {
+			w.failed++
+			w.firstErr = cmp.Or(w.firstErr, w.lastErr)
 		}
 		done := time.Now().After(end)
 		if done {

@@ -137,6 +137,7 @@ func (c *Console) act(ctx context.Context, a Action) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	defer c.outside.during()()
 	if err := t.run(ctx); err != nil {
 		return Result{}, err
 	}

@@ -43,6 +43,7 @@ type Console struct {
 	feed    *feed
 	runner  *player
 	nodes   []string // argument of the last call of OnNodes; only publish uses it
+	outside outsideChanges
 	handler http.Handler
 
 	acting sync.Mutex // held during an action; guards closed
@@ -101,6 +102,9 @@ func (c *Console) Close() {
 func (c *Console) publish(s *State) {
 	s.Scenarios, s.Run = c.runner.offers, c.runner.last()
 	c.feed.publish(s)
+	for _, e := range c.outside.see(s) {
+		c.history.add(e)
+	}
 	var nodes []string
 	for _, n := range s.Nodes {
 		nodes = append(nodes, n.ID)

@@ -9,11 +9,14 @@ import (
 	"time"
 
 	"whitewater/internal/base/secret"
+	"whitewater/internal/check/raft"
 	"whitewater/internal/cluster"
+	"whitewater/internal/evidence/churn"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/harness/load"
+	"whitewater/pkg/harness/record"
 )
 
 const (
@@ -34,7 +37,8 @@ type observer struct {
 	readers map[string]*observe.StatusReader // by node
 	history history
 	clients clients
-	exited  int64 // time of the last unexpected node exit that was added to history; used only by look()
+	churn   churn.Meter // used only by look()
+	exited  int64       // time of the last unexpected node exit that was added to history; used only by look()
 
 	stop    context.CancelFunc
 	stopped sync.WaitGroup // the goroutine of observe
@@ -88,6 +92,7 @@ func (o *observer) Close() {
 func (o *observer) look(ctx context.Context) *State {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
+	began := record.Monotonic()
 	endpoints := o.cluster.Endpoints()
 	nodes := make([]Node, len(endpoints))
 	var asked sync.WaitGroup
@@ -96,7 +101,7 @@ func (o *observer) look(ctx context.Context) *State {
 	}
 	links, err := o.links(ctx)
 	asked.Wait()
-	s := &State{At: time.Now(), Links: links, Load: o.clients.state()}
+	s := &State{At: time.Now(), Links: links, Load: o.clients.state(), HeartbeatLimit: raft.HeartbeatLimit, linksUnknown: err != nil}
 	for _, n := range nodes {
 		if n.ID != "" {
 			s.Nodes = append(s.Nodes, n)
@@ -115,6 +120,7 @@ func (o *observer) look(ctx context.Context) *State {
 	o.history.complete(s)
 	if o.can.inspector != nil {
 		s.judge()
+		s.Churn = o.measureChurn(s, began)
 	} else {
 		members := o.cluster.Members()
 		s.Nodes = slices.DeleteFunc(s.Nodes, func(n Node) bool { return n.Role == Down && !slices.Contains(members, n.ID) }) // it was removed
@@ -128,6 +134,18 @@ func (o *observer) look(ctx context.Context) *State {
 		s.Problems = append(s.Problems, Problem{Text: fmt.Sprintf("The proxy does not answer, so the state of the links is not known: %v.", err)})
 	}
 	return s
+}
+
+// measureChurn adds the nodes of a state, which were asked at the given moment.
+func (o *observer) measureChurn(s *State, asked int64) *churn.Churn {
+	for _, n := range s.Nodes {
+		seen := churn.Sighting{At: asked, Node: n.ID, Term: n.Term, Leads: n.Role == Leader}
+		if n.Leader != "" {
+			seen.Won = n.Term
+		}
+		o.churn.See(seen)
+	}
+	return o.churn.Churn(asked)
 }
 
 // ask returns the state of a node, or a zero Node if the node has never run, or has completed.

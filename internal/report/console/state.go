@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"whitewater/internal/driver"
+	"whitewater/internal/evidence/churn"
 )
 
 // State is everything that the page shows.
@@ -19,6 +20,9 @@ type State struct {
 	Load     string    `json:"load"`    // state of the clients: "running" or "stopped"; "": there are no clients
 	Events   []Event   `json:"events"`  // the newest first
 
+	HeartbeatLimit int          `json:"heartbeat_limit"`
+	Churn          *churn.Churn `json:"churn,omitempty"` // since the console started; nil: the system does not show it, or nobody has led
+
 	Facts   []string `json:"facts"`   // what nodes say about themselves: leader, term, committed, applied
 	Hidden  string   `json:"hidden"`  // a sentence that lists the facts that nodes do not report; "": they report all
 	Actions []string `json:"actions"` // what can be done to this system
@@ -28,6 +32,8 @@ type State struct {
 
 	Scenarios []Offer `json:"scenarios,omitempty"`
 	Run       *Run    `json:"run,omitempty"` // the scenario that runs, or the last one
+
+	linksUnknown bool // the proxy has not answered
 }
 
 // Tone says how serious a state is.

@@ -20,7 +20,7 @@ type metric struct {
 
 var metrics = []metric{
 	{"Elections after the first", func(m *sweep.Measured) float64 { return float64(m.Elections) }, func(v float64) string { return fmt.Sprintf("%.0f", v) }, 2},
-	{"Time without a leader", func(m *sweep.Measured) float64 { return float64(m.Leaderless) }, duration, 2 * float64(time.Second)},
+	{"Time without commits before elections", func(m *sweep.Measured) float64 { return float64(m.Leaderless) }, duration, 2 * float64(time.Second)},
 	{"Median latency of a write", func(m *sweep.Measured) float64 { return float64(m.Median) }, duration, 2 * float64(time.Second)},
 	{"99th percentile latency of a write", func(m *sweep.Measured) float64 { return float64(m.P99) }, duration, 2 * float64(time.Second)},
 }

@@ -9,10 +9,18 @@ import (
 	"time"
 
 	"whitewater/internal/check"
+	"whitewater/internal/report/view"
+	"whitewater/internal/runfolder"
 )
 
-//go:embed index.html
-var indexHTML string
+var (
+	//go:embed index.html
+	indexHTML string
+	//go:embed index.css
+	indexCSS string
+	//go:embed index.js
+	indexJS string
+)
 
 var indexTemplate = template.Must(template.New("index").Funcs(functions).Parse(indexHTML))
 
@@ -35,63 +43,92 @@ type Total struct{ Name, Text string }
 type Entry struct {
 	Name    string
 	Verdict check.Verdict
-	Planted bool   // a check caught a planted bug
+	Planted bool   // a check caught the failure that the scenario expects
 	Story   string // one sentence
 	Summary string // shown if Story is empty
 	Seconds float64
 	Seed    uint64
 	Again   string // the command that runs it again
 	Link    string // link to the report; "": there is none
+
+	description    string
+	expectsFailure bool
+	neverBegan     bool
+	figures        view.Figures
+	strip          *strip // nil: nobody has led, and there were no faults
 }
 
-// group is the scenarios with one verdict.
-type group struct {
-	Word, Class string
-	Entries     []Entry
-}
-
-// WriteIndex writes the list of the reports of a run. Scenarios that did not pass come first.
-func WriteIndex(w io.Writer, index Index) error {
-	groups := []group{{Word: "failed", Class: "fail"}, {Word: "unknown", Class: "unknown"}, {Word: "passed", Class: "pass"}}
-	for _, e := range index.Entries {
-		i := slices.Index([]check.Verdict{check.Fail, "", check.Pass}, e.Verdict)
-		if i < 0 {
-			i = 1
-		}
-		groups[i].Entries = append(groups[i].Entries, e)
+// EntryOf returns the entry of a result, without its link.
+func EntryOf(r runfolder.Result) Entry {
+	return Entry{
+		Name: r.Name(), Verdict: r.Verdict, Planted: r.Caught != nil, Story: r.Story, Summary: r.Summary, Seconds: r.Seconds, Seed: r.Seed, Again: r.Again,
+		description: r.Description, expectsFailure: r.ExpectsFailure, neverBegan: runfolder.NeverBegan(r), figures: view.FiguresOf(r), strip: drawStrip(r),
 	}
-	class := "pass"
-	for _, g := range slices.Backward(groups) {
-		if len(g.Entries) > 0 {
-			class = g.Class
-		}
-		slices.SortStableFunc(g.Entries, func(a, b Entry) int { return cmp.Compare(a.Name, b.Name) })
-	}
-	return indexTemplate.Execute(w, map[string]any{
-		"Index": index, "Groups": groups, "Sections": sections(groups), "Class": class,
-		"Style": template.CSS(styleCSS), "StyleHash": hash(styleCSS),
-	})
 }
 
-// section is a list of scenarios on the page.
+// section is a part of the table.
 type section struct {
-	ID string
-	group
+	ID      string
+	Heading string
+	Class   string // pass, fail or unknown: its colour
+	Mark    string
+	Rows    []*row
 }
 
-// sections gives the caught bugs a list of their own, because their stories tell of lost writes and broken rules.
-func sections(groups []group) (all []section) {
-	caught := section{"caught", group{Word: "broken on purpose, and caught", Class: "pass"}}
-	for _, g := range groups {
-		rest := section{g.Class, group{Word: g.Word, Class: g.Class}}
-		for _, e := range g.Entries {
-			if e.Planted && e.Verdict == check.Pass {
-				caught.Entries = append(caught.Entries, e)
-			} else {
-				rest.Entries = append(rest.Entries, e)
-			}
-		}
-		all = append(all, rest)
+// The positions of the sections.
+const (
+	failedSection = iota
+	unknownSection
+	passedSection
+	caughtSection
+	notRunSection
+)
+
+func sectionOf(e Entry) int {
+	switch {
+	case e.neverBegan:
+		return notRunSection
+	case e.Verdict == check.Fail:
+		return failedSection
+	case e.Verdict != check.Pass:
+		return unknownSection
+	case e.Planted: // its story tells of lost writes and broken rules
+		return caughtSection
 	}
-	return append(all, caught)
+	return passedSection
+}
+
+// WriteIndex writes the table of the scenarios of a run. Those that did not pass come first.
+func WriteIndex(w io.Writer, index Index) error {
+	sections := []section{
+		{ID: "failed", Heading: "Failed", Class: "fail", Mark: "✗"},
+		{ID: "unknown", Heading: "Unknown", Class: "unknown", Mark: "?"},
+		{ID: "passed", Heading: "Passed", Class: "pass", Mark: "✓"},
+		{ID: "caught", Heading: "Expected failures, caught", Class: "pass", Mark: "✓"},
+		{ID: "not-run", Heading: "Not run", Class: "unknown", Mark: "?"},
+	}
+	t := newTable(slices.SortedStableFunc(slices.Values(index.Entries), func(a, b Entry) int { return cmp.Compare(a.Name, b.Name) }))
+	for _, r := range t.rows {
+		s := &sections[sectionOf(r.Entry)]
+		s.Rows = append(s.Rows, r)
+	}
+	if len(sections[caughtSection].Rows) > 0 {
+		sections[passedSection].Heading = "Correct nodes, passed"
+	}
+	count := func(position int) int { return len(sections[position].Rows) }
+	values := map[string]any{
+		"Index": index, "Table": t, "Class": "pass",
+		"Failed": count(failedSection), "Unknown": count(unknownSection) + count(notRunSection), "Passed": count(passedSection) + count(caughtSection),
+	}
+	if count(failedSection) > 0 {
+		values["Class"] = "fail"
+	} else if values["Unknown"] != 0 {
+		values["Class"] = "unknown"
+	}
+	sections = slices.DeleteFunc(sections, func(s section) bool { return len(s.Rows) == 0 })
+	style := styleCSS + indexCSS + t.rules(sections)
+	values["Sections"] = sections
+	values["Style"], values["StyleHash"] = template.CSS(style), hash(style)
+	values["Script"], values["ScriptHash"] = template.JS(indexJS), hash(indexJS)
+	return indexTemplate.Execute(w, values)
 }

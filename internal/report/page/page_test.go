@@ -139,7 +139,7 @@ func TestWriteIndex(t *testing.T) {
 	rest := b.String()
 	for _, want := range []string{
 		"1 failed, 1 unknown, 1 passed", `<header class="fail">`, `<a href="cut/report.html">cut</a>`, "n1 lost a write.", "harness run cut --seed 17",
-		"&lt;broken&gt;", "The harness failed", "harness run broken --seed 18", "seed 18", `<a href="steady/report.html">steady</a>`, "3 nodes served", "4.2 s",
+		"&lt;broken&gt;", "The harness failed", "harness run broken --seed 18", `<a href="steady/report.html">steady</a>`, "3 nodes served", "4.2 s",
 	} {
 		_, after, found := strings.Cut(rest, want)
 		if !found {
@@ -158,7 +158,7 @@ func TestWriteIndex_ListsCaughtBugsLast(t *testing.T) {
 		{Name: "a-planted", Verdict: check.Pass, Planted: true},
 		{Name: "b-sound", Verdict: check.Pass},
 	}})
-	before, after, _ := strings.Cut(b.String(), "1 broken on purpose, and caught")
+	before, after, _ := strings.Cut(b.String(), "<h2>Expected failures, caught")
 	if err != nil || !strings.Contains(before, "7 won") || !strings.Contains(before, "b-sound") || !strings.Contains(after, "a-planted") {
 		t.Errorf("%v:\n%s", err, &b)
 	}

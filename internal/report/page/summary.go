@@ -58,8 +58,10 @@ func summarize(run *view.Run) summary {
 		}
 	}
 	switch {
-	case run.CaughtBy != "" && run.Verdict == check.Pass:
+	case run.CaughtBy != "" && run.Verdict == check.Pass && run.PlantedBug != "":
 		s.Word, s.Class = "Planted bug found, as expected", "pass"
+	case run.CaughtBy != "" && run.Verdict == check.Pass:
+		s.Word, s.Class = "Expected failure caught", "pass"
 	case run.Verdict == check.Pass:
 		s.Word, s.Class = "Passed", "pass"
 	case run.Verdict == check.Fail:
@@ -125,6 +127,7 @@ var functions = template.FuncMap{
 	"first":        func(lost []view.LostWrite) []view.LostWrite { return lost[:min(len(lost), shownLost)] },
 	"others":       func(lost []view.LostWrite) []view.LostWrite { return lost[min(len(lost), shownLost):] },
 	"count":        plural.Count[int],
+	"noun":         plural.Noun[int],
 	"drawPlot":     drawPlot,
 	"drawCycle":    drawCycle,
 	"drawSequence": drawSequence,

@@ -27,8 +27,8 @@ type Measured struct {
 	P99        time.Duration
 }
 
-// Measure computes the numbers for a run from the clients' operations. The clients must write continuously, because time without commits
-// before an election is counted as time without a leader.
+// Measure computes the numbers for a run from the clients' operations. The clients must write continuously, because all time without
+// commits before an election is counted.
 func Measure(run *view.Run, operations []load.Operation) *Measured {
 	var m Measured
 	var commits []time.Duration

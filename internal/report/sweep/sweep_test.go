@@ -81,9 +81,9 @@ func TestWriteTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := `scenario  heartbeat-interval  elections  no leader  write p50  write p99  verdict
-steady    50ms                2          1.5 s      4.2 ms     120 ms     fail: too many heartbeats
-steady    9s                  -          -          -          -          unknown: not run
+	want := `scenario  heartbeat-interval  elections  no commits  write p50  write p99  verdict
+steady    50ms                2          1.5 s       4.2 ms     120 ms     fail: too many heartbeats
+steady    9s                  -          -           -          -          unknown: not run
 `
 	if diff := cmp.Diff(want, text.String()); diff != "" {
 		t.Error(diff)

@@ -18,7 +18,7 @@ func WriteTable(w io.Writer, settings []Setting, points []Point) error {
 	for _, s := range settings {
 		head = append(head, s.Flag)
 	}
-	row(append(head, "elections", "no leader", "write p50", "write p99", "verdict")...)
+	row(append(head, "elections", "no commits", "write p50", "write p99", "verdict")...)
 	for _, p := range points {
 		cells := append([]string{p.Scenario}, p.Values...)
 		if m := p.Measured; m != nil {

@@ -67,7 +67,7 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 		counts[verdict]++
 		story := markdown(withKind(r, cmp.Or(r.Story, r.Summary)))
 		if r.Caught != nil {
-			story = "planted bug found: " + story
+			story = "failed as expected: " + story
 		}
 		if verdict != check.Pass {
 			story += "<br><code>" + markdown(r.Again) + "</code>"

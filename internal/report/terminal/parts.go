@@ -17,6 +17,7 @@ type parts struct {
 type openPart struct {
 	pending []string // scenarios without a result
 	held    string   // not printed yet
+	hasText bool     // besides its heading
 }
 
 // Divide makes a terminal print the results of a run in parts, and prints the first heading.
@@ -42,6 +43,7 @@ func (p *parts) add(scenario, text string, isLast bool) string {
 			continue
 		}
 		part.held += text
+		part.hasText = true
 		if isLast {
 			part.pending = slices.Delete(part.pending, at, at+1)
 		}
@@ -64,8 +66,9 @@ func (p *parts) release() (text string) {
 	return text
 }
 
-// end returns all held text. Scenarios that were left out never get a result.
+// end returns all held text. Scenarios that were left out never get a result, and a part without any needs no heading.
 func (p *parts) end() string {
+	p.open = slices.DeleteFunc(p.open, func(part openPart) bool { return !part.hasText })
 	for i := range p.open {
 		p.open[i].pending = nil
 	}

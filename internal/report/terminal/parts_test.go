@@ -8,15 +8,16 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/churn"
 	"whitewater/internal/runfolder"
 )
 
 func TestTerminal_PrintsEachResultOnceUnderItsHeading(t *testing.T) {
 	all := []runfolder.Result{ // in the order in which they end
-		{Scenario: "a", Verdict: check.Pass, Summary: "fine", HeartbeatPeak: 9, Committed: 100, ElectionsWon: 1},
-		{Scenario: "fast", Verdict: check.Pass, Summary: "caught", ExpectsFailure: true, HeartbeatPeak: 20, Committed: 7, ElectionsWon: 7},
-		{Scenario: "b", Verdict: check.Pass, Summary: "fine", HeartbeatPeak: 8, Committed: 50, ElectionsWon: 3},
-		{Scenario: "subtle", Verdict: check.Fail, Summary: "not caught", ExpectsFailure: true, Again: "harness run subtle"},
+		{Scenario: "a", Verdict: check.Pass, Summary: "fine", HeartbeatPeak: 9, Committed: 100, Churn: &churn.Churn{LeaderChanges: 1, Leaderless: 2 * time.Second}},
+		{Scenario: "fast", Verdict: check.Pass, Summary: "caught", ExpectsFailure: true, HeartbeatPeak: 20, Committed: 7, Churn: &churn.Churn{LeaderChanges: 7, Leaderless: time.Minute}},
+		{Scenario: "b", Verdict: check.Pass, Summary: "fine", HeartbeatPeak: 8, Committed: 50, Churn: &churn.Churn{LeaderChanges: 1, WithoutWinner: 2}},
+		{Scenario: "subtle", Verdict: check.Fail, Summary: "not caught", ExpectsFailure: true, PlantedBug: "subtle", Again: "harness run subtle"},
 	}
 	var out strings.Builder
 	screen := NewTerminal(&out, Style{})
@@ -41,12 +42,38 @@ fail    subtle                        0.0s  seed 0                    not caught
 
 these failed: subtle
 
-heartbeats:   9 to one peer in the busiest second (limit 10)
-commits:      150 entries in 2 scenarios
-elections:    4 won
-planted bugs: 1 of 2 caught
+heartbeats:        9 to one peer in the busiest second (limit 10), in a
+commits:           150 entries in 2 scenarios with correct nodes
+election churn:    2 leader changes and 2 elections without a winner; the most (3) in b
+without a leader:  2.000 s at the longest, in a
+expected failures: 1 of 2 caught; 1 has a planted bug
 
 3 passed, 1 failed, 0 unknown in 1.0s; runs/x/index.html
+`
+	if diff := cmp.Diff(want, out.String()); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestSummary_HasOneLineForTheScenariosThatNeverBegan(t *testing.T) {
+	all := []runfolder.Result{
+		{Scenario: "a", Verdict: check.Pass, Summary: "fine", Folder: "runs/x/a", Committed: 100},
+		{Scenario: "b", Verdict: check.Unknown, Interrupted: true},
+		{Scenario: "planted", Verdict: check.Unknown, Interrupted: true, ExpectsFailure: true},
+	}
+	var out strings.Builder
+	screen := NewTerminal(&out, Style{})
+	Divide(screen, Part{"Correct", []string{"a", "b"}}, Part{"Broken", []string{"planted"}})
+	screen.Ended(all[0])
+	screen.Summary(all, "runs/x/index.html", time.Second)
+	want := `Correct
+pass    a                             0.0s  seed 0                    fine
+
+commits:           100 entries in 1 scenario
+
+interrupted; 2 not run, and counted as unknown
+
+1 passed, 0 failed, 2 unknown in 1.0s; runs/x/index.html
 `
 	if diff := cmp.Diff(want, out.String()); diff != "" {
 		t.Error(diff)

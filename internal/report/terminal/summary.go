@@ -19,8 +19,13 @@ func (t *Terminal) Summary(results []runfolder.Result, where string, took time.D
 	t.erase()
 	t.print(t.parts.end())
 	names := map[check.Verdict][]string{}
+	neverBegan := 0
 	for _, r := range results {
-		names[r.Verdict] = append(names[r.Verdict], oneLine(r.Name()))
+		if runfolder.NeverBegan(r) {
+			neverBegan++
+		} else {
+			names[r.Verdict] = append(names[r.Verdict], oneLine(r.Name()))
+		}
 	}
 	t.printParagraph(notObservedLines(results))
 	t.printParagraph(WarningLines(results...))
@@ -28,12 +33,15 @@ func (t *Terminal) Summary(results []runfolder.Result, where string, took time.D
 		t.printParagraph(notPassedLines(names))
 		t.printParagraph(totalLines(results))
 	}
+	if neverBegan > 0 {
+		t.printParagraph([]string{fmt.Sprintf("interrupted; %d not run, and counted as unknown", neverBegan)})
+	}
 	skipped := ""
 	if t.skipped > 0 {
 		skipped = fmt.Sprintf(", %d skipped", t.skipped)
 	}
 	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown%s in %.1fs; %s\n",
-		len(names[check.Pass]), len(names[check.Fail]), len(names[check.Unknown]), skipped, took.Seconds(), where))
+		len(names[check.Pass]), len(names[check.Fail]), len(names[check.Unknown])+neverBegan, skipped, took.Seconds(), where))
 }
 
 func (t *Terminal) printParagraph(lines []string) {
@@ -63,7 +71,7 @@ func notPassedLines(names map[check.Verdict][]string) (lines []string) {
 
 func totalLines(results []runfolder.Result) (lines []string) {
 	for _, total := range Totals(results) {
-		lines = append(lines, fmt.Sprintf("%-13s %s", total.Name+":", total.Text))
+		lines = append(lines, fmt.Sprintf("%-18s %s", total.Name+":", total.Text))
 	}
 	return lines
 }

@@ -101,6 +101,7 @@ func (r *reader) fromResult() Run {
 		Verdict: x.Verdict, Unknown: runfolder.KindOfUnknown(x), Summary: x.Summary, listed: x.Listed, Acknowledged: x.Load, Missing: []string{},
 	}
 	run.Warnings = x.Warnings
+	run.Figures = FiguresOf(x)
 	if x.Control != nil {
 		run.Control = x.Control.Summary
 	}

@@ -14,6 +14,8 @@ type Run struct {
 	Workload string `json:"workload,omitempty"` // what the clients do; it completes "The clients …"
 	Model    string `json:"model,omitempty"`    // set only for a history of another program, which has no nodes, seed or scenario file
 
+	IsObserved bool `json:"-"` // the harness has not started the cluster, so there is no seed, scenario file or list of faults
+
 	Promises []string `json:"promises,omitempty"` // what the run was judged by; none: the default of the workload
 
 	Scenario    string `json:"scenario"`
@@ -23,6 +25,7 @@ type Run struct {
 	Seed        uint64 `json:"seed,string"`    // a string, because JavaScript cannot hold every uint64
 	Again       string `json:"again"`          // the command that runs the scenario again with this seed
 	Folder      string `json:"folder"`
+	Index       string `json:"-"` // link to the page that lists this run among others; "": there is none
 
 	Plan     string    `json:"plan,omitempty"` // the scenario as it ran, with settings and time limits; "": the same as Source
 	Programs []Program `json:"programs,omitempty"`
@@ -54,6 +57,7 @@ type Run struct {
 	Unanswered    int            `json:"unanswered,omitempty"` // operations of unknown outcome
 	Elections     []Election     `json:"elections"`
 	Heartbeats    *Heartbeats    `json:"heartbeats,omitempty"`
+	Figures       Figures        `json:"-"`
 	Operations    []Operation    `json:"operations"`              // by the time of their call
 	Sampled       int            `json:"sampled"`                 // n: Operations keeps only every n-th of the acknowledged ones
 	Lost          []LostWrite    `json:"lost,omitempty"`          // by time

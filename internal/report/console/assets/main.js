@@ -1,7 +1,7 @@
 // The console. The server sends the whole state four times a second, and each part of the page shows its share of it.
 
 import { act, listen } from "./api.js";
-import { once, set } from "./dom.js";
+import { counted, once, set } from "./dom.js";
 import { events } from "./events.js";
 import { links } from "./links.js";
 import { nodes } from "./nodes.js";
@@ -30,7 +30,18 @@ const parts = [
   events(byID("events")),
   ...(ofScenario ? [watched(byID("watched"), byID("file"), request)] : [tour(byID("tour"), request), scenarios(byID("scenarios"), request)]),
   offer,
+  figures,
 ];
+
+/** figures shows the election churn, and what the lanes mean. */
+function figures({ churn, facts }) {
+  byID("legend").textContent = `${facts?.includes("leader") ? "Thick: leader. Thin: follower. Brown: candidate." : "Line: running."} Dotted: down or paused.`;
+  byID("churn").hidden = !churn;
+  if (!churn) return;
+  const longest = (churn.longest_without_leader / 1e9).toFixed(1);
+  set(byID("churn"), {}, `Election churn: ${counted(churn.leader_changes, "leader change", "leader changes")}, ` +
+    `${counted(churn.elections_without_winner, "election", "elections")} without a winner, up to ${longest} s without a leader.`);
+}
 
 /** offer shows what this system says and can do. */
 function offer(state) {

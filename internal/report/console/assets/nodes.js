@@ -58,7 +58,7 @@ function row(parent, id, request) {
     button(bar, id, request, (r, alone, member) => member ? ["Remove", "remove", true] : ["Add", "add", true]),
   ];
   const placed = new Set(["kill", "pause"]); // the faults that have a button
-  const update = (node, now, alone, { facts: known, actions, faults }) => {
+  const update = (node, now, alone, { facts: known, actions, faults, heartbeat_limit: limit }) => {
     for (const { name: fault } of faults ?? []) {
       if (!placed.has(fault)) buttons.push(button(bar, id, request, (r) => [fault[0].toUpperCase() + fault.slice(1), fault, runs(r)]));
       placed.add(fault);
@@ -71,7 +71,7 @@ function row(parent, id, request) {
     const shown = Object.keys(numbers).filter((fact) => known?.includes(fact)).map((fact) => `${fact} ${numbers[fact]}`).join(" · ");
     set(facts, {}, shown && !runs(node.role) ? `last: ${shown}` : shown);
     const sent = node.role === "leader" && node.heartbeats;
-    set(rate, {}, sent ? `${counted(sent.last_second, "heartbeat", "heartbeats")}/s, peak ${sent.peak}` : "");
+    set(rate, { class: sent?.peak > limit ? "rate over" : "rate", hidden: sent ? null : "" }, sent ? `${counted(sent.last_second, "heartbeat", "heartbeats")}/s, peak ${sent.peak}, limit ${limit}` : "");
     buttons.forEach((show) => show(node.role, alone, node.member, actions));
     const ago = (time) => Math.max(0, (now - Date.parse(time)) / 1000);
     draw(lane, past.map((s, i) => [ago(s.from), i + 1 < past.length ? ago(past[i + 1].from) : 0, s.role, name(s)])

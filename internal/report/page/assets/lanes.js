@@ -135,8 +135,10 @@ export function lanes(parent, axis, run, colors) {
     markFailure(u, run, color);
   };
 
+  const hasRoles = run.nodes.some((node) => node.spans?.some((span) => !["running", "down"].includes(span.role)));
+  const legend = hasRoles ? "Thick: leader. Thin: follower. Brown: candidate" : "Line: running";
   return chart(parent, axis, {
-    title: run.nodes.length ? "Nodes. Thick: leader. Thin: follower. Brown: candidate. Shaded: a fault touched the node" : "Faults and failures",
+    title: run.nodes.length ? `Nodes. ${legend}. Shaded: a fault touched the node` : "Faults and failures",
     label: `${run.nodes.length ? `Lanes of ${counted(run.nodes.length, "node", "nodes")} with roles and faults` : "Faults and failures"}. The list under “What happened” has the same in words.`,
     height: count * height + 4, colors, y: { range: [0, count] }, over: draw,
   });

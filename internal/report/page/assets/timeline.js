@@ -23,15 +23,17 @@ const hint = "Point at a chart to see the state of each node. Drag to zoom in, d
 export function timeline(section, run, colors) {
   section.hidden = false;
   const whole = extent(run), margin = 0.03 * seconds(run.end);
-  const axis = new TimeAxis(whole, [Math.max(whole[0], -2 * margin), Math.min(whole[1], seconds(run.end) + margin)]);
+  const busiest = run.heartbeats?.busiest ?? { from: 0, to: 0 }; // a caption names it, so it must be in view
+  const from = Math.min(-2 * margin, seconds(busiest.from)), to = seconds(Math.max(run.end, busiest.to)) + margin;
+  const axis = new TimeAxis(whole, [Math.max(whole[0], from), Math.min(whole[1], to)]);
   const failure = run.focus ? [["Failure", () => axis.show(seconds(run.focus.from), seconds(run.focus.to))]] : [];
   const { place, line } = controls(section, axis, failure, hint);
   const first = lanes(place, axis, run, colors);
+  heartbeats(place, axis, run, colors);
   links(place, axis, run, colors);
   commands(place, axis, run, colors);
   indexes(place, axis, run, colors);
   load(place, axis, run, colors);
-  heartbeats(place, axis, run, colors);
   first.hooks.setCursor = [(u) => { line.textContent = u.cursor.left < 0 ? hint : state(run, u.posToVal(u.cursor.left, "x"), axis.width); }];
 
   for (const button of document.querySelectorAll("[data-at]")) {

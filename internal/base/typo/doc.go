@@ -1,0 +1,2 @@
+// Package typo finds the name that a user probably meant.
+package typo

@@ -1,0 +1,69 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"whitewater/internal/evidence/observe"
+	"whitewater/internal/runfolder"
+)
+
+// Observed returns the run of a cluster that the harness has not started. Only the samples of its nodes are known.
+func Observed(result runfolder.Result, byNode map[string][]observe.Sample) *Run {
+	r := reader{folder: &runfolder.Folder{}, result: result}
+	r.run = r.fromResult()
+	run := &r.run
+	run.IsObserved = true
+	run.Story = result.Story
+	run.Description = result.Description
+	run.Faults = []Fault{}
+	run.Operations = []Operation{}
+	run.Messages = []Message{}
+	run.Logs = []Line{}
+	run.Nodes = []Node{}
+	run.missing("The faults, the nodes' logs and their messages are not known. A node is drawn as down while it did not answer.")
+	heartbeats := newHeartbeatBuilder(result.Start, result.Start)
+	for _, id := range slices.Sorted(maps.Keys(byNode)) {
+		lane := laneBuilder{reader: &r, node: Node{ID: id, Commit: []Point{}, Applied: []Point{}, Events: []Event{}}}
+		for _, s := range byNode[id] {
+			lane.sample(s)
+			heartbeats.add(s)
+		}
+		lane.node.Commit = thin(lane.node.Commit)
+		lane.node.Applied = thin(lane.node.Applied)
+		run.Nodes = append(run.Nodes, lane.node)
+	}
+	if result.HeartbeatPeak > 0 {
+		run.Heartbeats = heartbeats.finish()
+	}
+	run.Course = r.observedMoments()
+	return run
+}
+
+func (b *laneBuilder) sample(s observe.Sample) {
+	commit := Point{b.since(s.End()), int64(s.Series["raft_commit_index"])}
+	applied := Point{commit.At, int64(s.Series["raft_applied_index"])}
+	role := observe.State(s.Series, "raft_role", "role")
+	if s.Err != "" {
+		commit = Point{b.since(s.Mono), -1}
+		applied = commit
+		role = Down
+	}
+	b.become(commit.At, role, uint64(s.Series["raft_term"]))
+	b.node.Commit = b.point(b.node.Commit, commit)
+	b.node.Applied = b.point(b.node.Applied, applied)
+}
+
+func (r *reader) observedMoments() []Moment {
+	all := []Moment{{0, "clients", "The harness began to watch."}, {r.run.End, "clients", "It ended."}}
+	for _, reign := range r.result.Reigns[:min(len(r.result.Reigns), maxMoments)] {
+		all = append(all, Moment{max(0, r.since(reign.From)), "election", fmt.Sprintf("%s led in term %d, until %s.", reign.Node, reign.Term, seconds(r.since(reign.To)))})
+	}
+	if failed := r.telling(); failed != nil && failed.At != nil {
+		all = append(all, Moment{*failed.At, "failure", failed.withoutTime() + "."})
+	}
+	slices.SortStableFunc(all, func(a, b Moment) int { return cmp.Compare(a.At, b.At) })
+	return all
+}

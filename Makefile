@@ -102,7 +102,7 @@ up: build ## start three nodes, a proxy and a light load on the standard ports, 
 	$(BIN)/harness up --nodes-bin $(BIN)
 
 .PHONY: watch
-watch: ## run Prometheus with alerts for make up, raftnode --local or NODES, at LISTEN (default 127.0.0.1:9090), until Ctrl-C
+watch: ## run Grafana and Prometheus (at LISTEN, default 127.0.0.1:9090) for scenarios, make up, raftnode --local or NODES, until Ctrl-C
 	@BIN=$(BIN) scripts/watch $(LISTEN)
 
 .PHONY: down

@@ -1,4 +1,4 @@
-# Configuration of a Prometheus that scrapes the cluster of `make up`.
+# Configuration of a Prometheus that scrapes the cluster of `make up`, and those of running scenarios.
 #
 # `make up` writes the addresses of the processes into .up/targets.json in the
 # root of the repository. The path below is relative to this file, so Prometheus
@@ -11,6 +11,11 @@ global:
 rule_files: [rules.yml]
 
 scrape_configs:
+  # Each run of the harness is one target. It labels the metrics of its clusters itself.
+  - job_name: scenarios
+    honor_labels: true
+    file_sd_configs: [{files: [../../.watch/*.json], refresh_interval: 5s}]
+
   # The targets in the file have the labels job (raft, chaosproxy or harness),
   # which replaces the name below, cluster and, for a raftnode, node.
   - job_name: whitewater

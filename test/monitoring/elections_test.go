@@ -52,6 +52,44 @@ func TestElectionsAreCountedOnce(t *testing.T) {
 	})
 }
 
+func TestChurnPanels(t *testing.T) {
+	t.Parallel()
+	if testing.Short() {
+		t.Skip("runs promtool")
+	}
+	// One node stands for the cluster. The chosen time is from scrape 0 to scrape 12.
+	cases := []struct {
+		name                              string
+		up, start, term, won, wins, leads string
+		changes, withoutWinner, scrapes   int
+	}{
+		{"the first election", "1x12", "1x12", "0 1 2 2x9", "0 0 0 2x9", "0 0 0 1x9", "0 0 0 1x9", 0, 0, 0},
+		{"split votes", "1x12", "1x12", "1 1 2 3 4 4x7", "1 1 1 1 1 4x7", "1 1 1 1 1 2x7", "1 1 0 0 0 1x7", 1, 2, 3},
+		{"all are down", "1 1 0 0 0 0 1x6", "1 1 stale _x3 9x6", "1 1 stale _x3 2x6", "1 1 stale _x3 2x6", "1 1 stale _x3 1x6", "1 1 stale _x3 1x6", 1, 0, 4},
+		{"the scenario runs again", "1 1 stale _x3 1x6", "1 1 stale _x3 9x6", "1 1 stale _x3 1x6", "1 1 stale _x3 1x6", "1 1 stale _x3 1x6", "1 1 stale _x3 1x6", 0, 0, 0},
+	}
+	atEachInterval(t, func(t *testing.T, seconds int) {
+		var tests []replay
+		for _, c := range cases {
+			r := replay{Name: c.name, Interval: fmt.Sprint(seconds, "s")}
+			for name, values := range map[string]string{
+				`up{`: c.up, `process_start_time_seconds{`: c.start, `raft_term{`: c.term, `raft_last_won_term{`: c.won, `raft_last_log_index{`: c.won,
+				`raft_elections_finished_total{kind="vote",outcome="won",`: c.wins, `raft_role{role="leader",`: c.leads,
+			} {
+				r.add(name+`cluster="c",job="raft",node="n1"}`, []string{values})
+			}
+			for title, want := range map[string]int{
+				"Leader changes": c.changes, "Elections without a winner": c.withoutWinner, "Longest time without a leader": c.scrapes * seconds,
+			} {
+				r.expect(true, 12*seconds, fmt.Sprintf("(%s) == %d", panelExpr(t, title, seconds, 12*seconds), want))
+			}
+			r.expect(true, 30*seconds, "vector(1)") // so that promtool loads all samples
+			tests = append(tests, r)
+		}
+		runReplays(t, tests)
+	})
+}
+
 // attemptsAcrossRestart has two attempts before a restart and two after it. One vote is scraped later than its pre-vote.
 func attemptsAcrossRestart(t *testing.T, seconds int) replay {
 	t.Helper()

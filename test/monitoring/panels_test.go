@@ -68,6 +68,7 @@ func (s *server) showsWhatHappened(q query, start time.Time, expr string) []seri
 	s.t.Helper()
 	mayBeZero := []string{
 		"Broken rules of Raft",
+		"Elections without a winner",
 		"Heartbeats beyond the limit",
 		"Heartbeats suppressed by pacing",
 		"Queues",

@@ -34,7 +34,8 @@ func TestExpressionsParse(t *testing.T) {
 
 func TestExpressionsFitWhatAClusterExports(t *testing.T) {
 	exported := scrapeCluster(t)
-	exported["up"] = metric{kind: gauge} // Prometheus adds it
+	exported["up"] = metric{kind: gauge}              // Prometheus adds it
+	exported["harness_node_up"] = metric{kind: gauge} // a run of scenarios adds it
 	for _, a := range readExpressions(t) {
 		expr, err := parse(a.expr)
 		if err != nil {

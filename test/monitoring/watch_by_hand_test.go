@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 )
 
@@ -36,16 +35,7 @@ func TestWatch_ScrapesNamedNodesWithTLSAndToken(t *testing.T) {
 	root := layOut(t, nil)
 	authority := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: node.Certificate().Raw})
 	putExecutables(t, root, map[string]string{"our team's.crt": string(authority), "tokens": "\nnew\nold\n"})
-	address := reservePort(t)
-	command := watch(t, root, address)
-	command.Env = append(os.Environ(), "NODES=a="+node.Listener.Addr().String(), "RAFTNODE_TLS_CA=our team's.crt", "RAFTNODE_TOKEN_FILE=tokens")
-	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGINT) }
-	if err := command.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = command.Wait() }) // the end of the test interrupts it
-	s := &server{t: t, url: "http://" + address, client: &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}}
-	s.awaitReady()
+	s := startWatch(t, root, "NODES=a="+node.Listener.Addr().String(), "RAFTNODE_TLS_CA=our team's.crt", "RAFTNODE_TOKEN_FILE=tokens")
 	s.await("the node's term", func() bool { return len(s.now(`raft_term{job="raft", cluster="by-hand", node="a"} == 7`)) == 1 })
 }
 

@@ -2,6 +2,7 @@ package monitoring_test
 
 import (
 	"bufio"
+	"errors"
 	"net/http"
 	"os"
 	"os/exec"
@@ -64,14 +65,62 @@ func TestWatch_SaysWhatIsMissing(t *testing.T) {
 	if err == nil || !strings.Contains(string(output), "apt-get install prometheus") {
 		t.Errorf("without prometheus: %v, %q; want the package to install", err, output)
 	}
+}
 
-	if err := os.WriteFile(filepath.Join(programs, "prometheus"), []byte("#!/bin/sh\n"), 0o755); err != nil {
+// Grafana cannot be installed everywhere, so a script stands in for it. It shows how it was called, and waits for its end.
+const fakeGrafana = `#!/bin/sh
+{ echo "$@"; echo "$WHITEWATER_DASHBOARDS"; cat "$WHITEWATER_GRAFANA_STATE"/provisioning/datasources/*; } >called.new
+mv called.new called
+exec sleep 600
+`
+
+func TestWatch_StartsGrafanaWithoutItsWrapper(t *testing.T) {
+	findPrometheus(t)
+	root, home := layOut(t, nil), t.TempDir()
+	err := errors.Join(
+		os.RemoveAll(filepath.Join(root, ".up")), // no cluster is running yet
+		os.CopyFS(filepath.Join(root, "deploy/grafana/provisioning"), os.DirFS("../../deploy/grafana/provisioning")),
+		os.Mkdir(filepath.Join(home, "bin"), 0o755), os.Mkdir(filepath.Join(home, "conf"), 0o755),
+	)
+	if err != nil {
 		t.Fatal(err)
 	}
-	command = watch(t, t.TempDir())
-	command.Env = []string{"PATH=" + programs}
-	output, err = command.CombinedOutput()
-	if err == nil || !strings.Contains(string(output), "make up") {
-		t.Errorf("without a cluster: %v, %q; want the command that starts one", err, output)
+	putExecutables(t, home, map[string]string{"bin/grafana": fakeGrafana, "conf/defaults.ini": ""})
+	t.Run("until Ctrl-C", func(t *testing.T) {
+		s := startWatch(t, root, "GRAFANA_HOME="+home)
+		var called []byte
+		s.await("Grafana to start", func() bool {
+			called, err = os.ReadFile(filepath.Join(root, "called"))
+			return err == nil
+		})
+		for _, want := range []string{"server --homepath " + home + " --config " + root + "/deploy/grafana/watch.ini", root + "/deploy/grafana/dashboards", s.url} {
+			if !strings.Contains(string(called), want) {
+				t.Errorf("Grafana did not get %q:\n%s", want, called)
+			}
+		}
+	})
+	if _, err := os.Stat(filepath.Join(root, ".watch")); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf(".watch is left after Ctrl-C: %v", err)
 	}
+}
+
+// startWatch runs make watch in root until the test ends. No process may be left then.
+func startWatch(t *testing.T, root string, variables ...string) *server {
+	t.Helper()
+	address := reservePort(t)
+	command := watch(t, root, address)
+	command.Env = append(os.Environ(), variables...)
+	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGINT) }
+	if err := command.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = command.Wait() // the end of the test interrupts it
+		if err := syscall.Kill(-command.Process.Pid, 0); err != syscall.ESRCH {
+			t.Errorf("a process is left after Ctrl-C: %v", err)
+		}
+	})
+	s := &server{t: t, url: "http://" + address, client: &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}}
+	s.awaitReady()
+	return s
 }

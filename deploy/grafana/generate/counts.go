@@ -12,22 +12,25 @@ func lastKnown(selector, within, offset string) string {
 	return fmt.Sprintf("last_over_time(%s[%s]%s)", selector, within, offset)
 }
 
-// highestTerm returns the term of the cluster. It looks back further while all nodes are down.
-func highestTerm(offset string) string {
-	term := inCluster("raft_term")
-	return fmt.Sprintf("(max(%s) or max(%s))", lastKnown(term, "5m", offset), lastKnown(term, "1d", offset))
+// highest returns the highest value of a metric in the cluster. It looks back further while all nodes are down.
+func highest(metric, offset string) string {
+	selector := inCluster(metric)
+	return fmt.Sprintf("(max(%s) or max(%s))", lastKnown(selector, "5m", offset), lastKnown(selector, "1d", offset))
 }
 
 // electionsInStep returns the number of elections since the previous point. Each election begins a term, and unlike a counter, the term
 // survives a restart. It falls only if a new cluster takes the name of an old one.
 func electionsInStep() string {
-	return fmt.Sprintf("clamp_min(%s - %s, 0)", highestTerm(""), highestTerm(stepBefore))
+	return fmt.Sprintf("clamp_min(%s - %s, 0)", highest("raft_term", ""), highest("raft_term", stepBefore))
 }
 
 // electionsInRange returns the number of elections in the time that the user has chosen.
-func electionsInRange() string {
-	return fmt.Sprintf("sum_over_time(%s[$__range:$__interval])", electionsInStep())
-}
+func electionsInRange() string { return sumOfSteps(electionsInStep()) }
+
+// eachStep evaluates an expression at each point of the chosen time.
+const eachStep = "[$__range:$__interval]"
+
+func sumOfSteps(expr string) string { return fmt.Sprintf("sum_over_time((%s)%s)", expr, eachStep) }
 
 // happenedInStep returns how much a counter of the nodes rose since the previous point, by labels. There is no value where it did not.
 func happenedInStep(labels, selector string) string {
@@ -45,7 +48,7 @@ func attemptsInStep() string {
 
 // riseInStep subtracts the previous value of a counter. If the node has restarted since then, the whole value is new.
 func riseInStep(value func(offset string) string) string {
-	start := of("process_start_time_seconds", `job="raft"`)
+	start := inCluster("process_start_time_seconds", `job="raft"`)
 	restarted := lastKnown(start, "1h", "") + " > " + lastKnown(start, "1h", stepBefore)
 	return fmt.Sprintf("(%[1]s and on (node, instance) %[2]s) or (%[1]s - %[3]s)", value(""), restarted, value(stepBefore))
 }

@@ -27,12 +27,27 @@ func elections() (dashboard.Dashboard, error) {
 func causes() []panel {
 	return []panel{
 		{
-			title: "Elections", unit: units.NoUnit, width: 4, height: 6, drawing: number,
+			title: "Leader changes", unit: units.NoUnit, width: 6, height: 3, drawing: number,
+			description: "Elections that a node won in the chosen time, apart from the cluster's first. A node that is elected again counts, too.",
+			queries:     []query{{leaderChanges(), "leader changes"}},
+		},
+		{
+			title: "Elections without a winner", unit: units.NoUnit, width: 6, height: 3, drawing: number,
+			description: "Terms in the chosen time that nobody won, since the cluster's first leader. A winner that ends before the next scrape is not seen.",
+			queries:     []query{{electionsWithoutWinner(), "without a winner"}},
+		},
+		{
+			title: "Longest time without a leader", unit: units.Seconds, width: 6, height: 3, drawing: number,
+			description: "The longest time in which no node that answered had the role of leader, since the cluster's first leader. It is as exact as the time between two scrapes.",
+			queries:     []query{{longestWithoutLeader(), "without a leader"}},
+		},
+		{
+			title: "Elections", unit: units.NoUnit, width: 6, height: 3, drawing: number,
 			description: "Elections of the whole cluster in the chosen time, won or not. Each begins a new term. Pre-votes do not count.",
 			queries:     []query{{electionsInRange(), "elections"}},
 		},
 		{
-			title: "Roles", unit: units.NoUnit, width: 20, height: 6, drawing: lanes,
+			title: "Roles", unit: units.NoUnit, width: 24, height: 5, drawing: lanes,
 			description: "The role that each node reports. In a gap the node did not answer. Two leaders are normal for a moment, because the old one does not know yet that there is a new one. In the same term, they are a bug.",
 			queries: []query{{
 				expr: `sum by (node) (` + of("raft_role", `role="pre_candidate"`) +
@@ -98,7 +113,7 @@ func electionPanels() []panel {
 			queries:     []query{{mean("node", "raft_election_duration_seconds"), "{{node}}"}},
 		},
 		{
-			title: "Time without a leader", unit: units.PercentUnit, width: 8, drawing: lines, max: cog.ToPtr(1.0),
+			title: "Time without a known leader", unit: units.PercentUnit, width: 8, drawing: lines, max: cog.ToPtr(1.0),
 			description: "The share of the time in which each node knew no leader. The node measures it, so it includes times between two scrapes.",
 			queries: []query{{
 				`rate(` + of("raft_leaderless_seconds_total") + `[$__rate_interval])`, "{{node}}",

@@ -1,0 +1,37 @@
+package main
+
+import "fmt"
+
+// The queries in this file follow the definition of churn in internal/evidence/churn. test/monitoring compares the two.
+
+// hasBeenLed has a value once the cluster has had a leader: only a leader appends entries.
+func hasBeenLed(offset string) string { return highest("raft_last_log_index", offset) + " > 0" }
+
+// leaderChanges counts the elections that were won in the chosen time, apart from the first.
+func leaderChanges() string {
+	wins := func(offset string) string {
+		return lastKnown(inCluster("raft_elections_finished_total", `kind="vote"`, `outcome="won"`), "1h", offset)
+	}
+	// A new cluster can take the name of an old one. Its first win then looks like a counter after a restart, but is not of a later term.
+	isLaterTerm := highest("raft_last_won_term", "") + " > " + highest("raft_last_won_term", stepBefore)
+	inStep := fmt.Sprintf("(sum(%s) and %s and %s) or 0 * %s", riseInStep(wins), isLaterTerm, hasBeenLed(stepBefore), highest("raft_term", ""))
+	return sumOfSteps(inStep)
+}
+
+// electionsWithoutWinner counts the other terms since the first leader. It subtracts whole sums, because a term can begin in one step and
+// be won in the next.
+func electionsWithoutWinner() string {
+	terms := fmt.Sprintf("(%s and %s) or 0 * %s", electionsInStep(), hasBeenLed(stepBefore), highest("raft_term", ""))
+	return fmt.Sprintf("clamp_min(%s - %s, 0)", sumOfSteps(terms), leaderChanges())
+}
+
+// longestWithoutLeader returns the longest row of steps without a leader, in seconds. A cluster that nobody scrapes any more has ended,
+// and lacks no leader.
+func longestWithoutLeader() string {
+	exists := fmt.Sprintf("(count(%s) or count(%s))", inCluster("up", `job="raft"`), inCluster("harness_node_up"))
+	isLed := fmt.Sprintf("count(%s == 1)", inCluster("raft_role", `role="leader"`))
+	lacksLeader := fmt.Sprintf("((%s and %s) unless %s)", exists, hasBeenLed(""), isLed)
+	const now = "vector(time())"
+	since := fmt.Sprintf("max_over_time((%s unless %s)%s) or min_over_time(%s%s)", now, lacksLeader, eachStep, now, eachStep)
+	return fmt.Sprintf("max_over_time((time() - (%s))%s) and %s", since, eachStep, highest("raft_term", ""))
+}

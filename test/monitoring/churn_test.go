@@ -1,6 +1,7 @@
 package monitoring_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -67,8 +68,12 @@ func TestChurnIsTheSameEverywhere(t *testing.T) {
 	for try := 1; ; try++ {
 		name := fmt.Sprint("try", try)
 		w := &watchers{t: t, root: root, name: name}
+		began := time.Now()
 		output, result := w.run()
-		if why := tooBusy(result); why != "" && try < 3 {
+		if why := cmp.Or(tooBusy(result), p.missedScrapes(began)); why != "" {
+			if try == 3 {
+				cmdtest.SkipOnBusyHost(t, why)
+			}
 			cmdtest.RepeatOnBusyHost(t, why)
 			continue
 		}
@@ -99,8 +104,12 @@ func TestWatch_ShowsScenarios(t *testing.T) {
 	p := startWatch(t, root)
 	run := exec.CommandContext(t.Context(), filepath.Join(cmdtest.Bin(t), "harness"), "run", "split-vote", "steady")
 	run.Dir = root
+	began := time.Now()
 	output, err := run.CombinedOutput()
 	t.Logf("%v:\n%s", err, output) // on a busy host, the verdict may be unknown
+	if why := p.missedScrapes(began); why != "" {
+		cmdtest.SkipOnBusyHost(t, why)
+	}
 	for _, scenario := range []string{"split-vote", "steady"} {
 		for _, metric := range []string{"raft_heartbeats_sent_total", "chaosproxy_connections"} {
 			if len(p.now(fmt.Sprintf(`last_over_time(%s{cluster=%q}[10m])`, metric, scenario))) == 0 {
@@ -127,6 +136,15 @@ func tooBusy(r runfolder.Result) string {
 		return "the votes were not split"
 	}
 	return ""
+}
+
+// missedScrapes says whether a scrape of a run has taken Prometheus's whole second; "" if none has.
+func (s *server) missedScrapes(since time.Time) string {
+	slowest := highest(s.since(since, `scrape_duration_seconds{job="scenarios"}`))
+	if slowest < 1 {
+		return ""
+	}
+	return fmt.Sprintf("a scrape took %.1f s", slowest)
 }
 
 func compareChurn(t *testing.T, where string, got *churn.Churn, want churn.Churn) {
@@ -231,12 +249,12 @@ func (w *watchers) attach(live runner.Live, sys *system.System, relay *dashboard
 		interrupt()
 		observing.Wait()
 		defer page.Close()
-		request := httptest.NewRequest(http.MethodGet, "http://127.0.0.1/api/state", nil)
+		request := httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8470/api/state", nil)
 		request.Header.Set("Authorization", "Bearer token")
 		answer := httptest.NewRecorder()
 		page.ServeHTTP(answer, request)
 		var state console.State
-		if err := json.Unmarshal(answer.Body.Bytes(), &state); err != nil {
+		if err := json.Unmarshal(answer.Body.Bytes(), &state); err != nil || answer.Code != http.StatusOK {
 			w.t.Errorf("%v: %s", err, answer.Body)
 		}
 		w.inConsole = state.Churn

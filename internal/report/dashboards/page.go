@@ -18,8 +18,9 @@ import (
 )
 
 const (
-	// answerTime is how long a process has to answer. Prometheus gives the whole page a second, and a frozen node must not use that up.
-	answerTime   = 700 * time.Millisecond
+	// answerTime is how long a scrape waits for the processes. Prometheus gives the whole page a second.
+	answerTime   = 400 * time.Millisecond
+	fetchTime    = 5 * time.Second
 	maxPageBytes = 16 << 20
 
 	// nodeUp stands in for Prometheus's own series "up". That one would raise an alert for each cluster whose scenario is over.
@@ -30,40 +31,71 @@ const (
 type Cluster struct {
 	Name  string
 	Proxy *observe.Target         // nil: it has none
-	Nodes func() []observe.Target // those that have been started; one that is not running has no URL
+	Nodes func() []observe.Target // those that have been started; one that is down or frozen has no URL
+
+	mu       sync.Mutex          // guards the fields below
+	pages    map[string]families // the last one of each process, with its labels; the proxy has the name ""
+	fetching map[string]bool
 }
 
 // families are metrics by their names.
 type families map[string]*dto.MetricFamily
 
-// gather fetches the pages of all processes at the same time. One that does not answer is left out.
-func gather(ctx context.Context, client *http.Client, clusters []*Cluster) families {
-	ctx, cancel := context.WithTimeout(ctx, answerTime)
-	defer cancel()
+// gather fetches the pages of all processes at the same time. On a busy host, a process may answer too late. Then its last page stands
+// in, because a gap would show a cluster without a leader.
+func gather(client *http.Client, clusters []*Cluster) families {
 	all := families{}
-	var mu sync.Mutex // guards all
 	var fetches sync.WaitGroup
-	add := func(page families, labels map[string]string) {
-		mu.Lock()
-		defer mu.Unlock()
-		all.add(page, labels)
-	}
 	for _, c := range clusters {
 		if c.Proxy != nil {
-			labels := map[string]string{"job": "chaosproxy", "cluster": c.Name, "instance": c.Name}
-			fetches.Go(func() { add(fetch(ctx, client, *c.Proxy), labels) })
+			c.refresh(&fetches, client, *c.Proxy, map[string]string{"job": "chaosproxy", "cluster": c.Name, "instance": c.Name})
 		}
 		for _, node := range c.Nodes() {
 			// The instance has no port, so that the next run of the scenario continues the same series.
 			labels := map[string]string{"job": "raft", "cluster": c.Name, "node": node.Node, "instance": c.Name + "/" + node.Node}
-			add(upPage(node.URL != ""), labels)
-			if node.URL != "" {
-				fetches.Go(func() { add(fetch(ctx, client, node), labels) })
-			}
+			all.add(withLabels(upPage(node.URL != ""), labels))
+			c.refresh(&fetches, client, node, labels)
 		}
 	}
-	fetches.Wait()
+	fetched := make(chan struct{})
+	go func() {
+		fetches.Wait()
+		close(fetched)
+	}()
+	await(context.Background(), fetched, answerTime)
+	for _, c := range clusters {
+		c.mu.Lock()
+		for _, page := range c.pages {
+			all.add(page)
+		}
+		c.mu.Unlock()
+	}
 	return all
+}
+
+// refresh begins to fetch the page of a process, unless that is under way. It forgets the page of one that is not running.
+func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target observe.Target, labels map[string]string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.pages == nil {
+		c.pages = map[string]families{}
+		c.fetching = map[string]bool{}
+	}
+	if target.URL == "" {
+		delete(c.pages, target.Node)
+		return
+	}
+	if c.fetching[target.Node] {
+		return
+	}
+	c.fetching[target.Node] = true
+	fetches.Go(func() {
+		page := withLabels(fetch(client, target), labels)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.pages[target.Node] = page
+		c.fetching[target.Node] = false
+	})
 }
 
 func upPage(isRunning bool) families {
@@ -75,7 +107,9 @@ func upPage(isRunning bool) families {
 }
 
 // fetch returns nil after any error. The dashboards then show a gap, as for a node that Prometheus cannot reach.
-func fetch(ctx context.Context, client *http.Client, target observe.Target) families {
+func fetch(client *http.Client, target observe.Target) families {
+	ctx, cancel := context.WithTimeout(context.Background(), fetchTime)
+	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, target.URL, nil)
 	if err != nil {
 		return nil
@@ -94,13 +128,13 @@ func fetch(ctx context.Context, client *http.Client, target observe.Target) fami
 	return page
 }
 
-// add takes over the metrics of a page, with further labels. As in Prometheus, a label of the same name gets the prefix exported_.
-func (f families) add(page families, labels map[string]string) {
+// withLabels adds labels to each metric of a page. As in Prometheus, a label of the same name gets the prefix exported_.
+func withLabels(page families, labels map[string]string) families {
 	var added []*dto.LabelPair
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		added = append(added, &dto.LabelPair{Name: new(name), Value: new(labels[name])})
 	}
-	for name, family := range page {
+	for _, family := range page {
 		for _, metric := range family.Metric {
 			for _, own := range metric.Label {
 				if _, clashes := labels[own.GetName()]; clashes {
@@ -109,6 +143,12 @@ func (f families) add(page families, labels map[string]string) {
 			}
 			metric.Label = slices.Concat(metric.Label, added)
 		}
+	}
+	return page
+}
+
+func (f families) add(page families) {
+	for name, family := range page {
 		known := cmp.Or(f[name], &dto.MetricFamily{Name: family.Name, Help: family.Help, Type: family.Type})
 		known.Metric = append(known.Metric, family.Metric...)
 		f[name] = known

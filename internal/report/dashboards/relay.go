@@ -135,7 +135,7 @@ func await(ctx context.Context, done <-chan struct{}, within time.Duration) bool
 	}
 }
 
-func (r *Relay) serve(w http.ResponseWriter, request *http.Request) {
+func (r *Relay) serve(w http.ResponseWriter, _ *http.Request) {
 	r.mu.Lock()
 	clusters := slices.Clone(r.clusters)
 	defer close(r.next)
@@ -143,5 +143,5 @@ func (r *Relay) serve(w http.ResponseWriter, request *http.Request) {
 	r.scrapedAt = time.Now()
 	r.mu.Unlock()
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-	_ = writePage(w, gather(request.Context(), r.client, clusters)) // Prometheus may have gone
+	_ = writePage(w, gather(r.client, clusters)) // Prometheus may have gone
 }

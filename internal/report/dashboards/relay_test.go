@@ -2,8 +2,8 @@ package dashboards
 
 import (
 	"fmt"
+	"io"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -27,23 +27,40 @@ func TestIsWatched_OnlyWhileMakeWatchRuns(t *testing.T) {
 	}
 }
 
-func TestGather_LabelsEachProcess(t *testing.T) {
-	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, `raft_term{node="own"} 7`) }))
-	defer node.Close()
-	nodes := []observe.Target{{Node: "n1", URL: node.URL}, {Node: "n2"}}
-	var page strings.Builder
-	all := gather(t.Context(), node.Client(), []*Cluster{{Name: `a "b"`, Nodes: func() []observe.Target { return nodes }}})
-	if err := writePage(&page, all); err != nil {
-		t.Fatal(err)
-	}
-	for _, want := range []string{
-		`raft_term{exported_node="own",cluster="a \"b\"",instance="a \"b\"/n1",job="raft",node="n1"} 7`,
-		`harness_node_up{cluster="a \"b\"",instance="a \"b\"/n2",job="raft",node="n2"} 0`,
-	} {
-		if !strings.Contains(page.String(), want) {
-			t.Errorf("no %s in:\n%s", want, &page)
+// slowNode answers after its delay.
+type slowNode struct{ delay time.Duration }
+
+func (n *slowNode) RoundTrip(*http.Request) (*http.Response, error) {
+	time.Sleep(n.delay)
+	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader("raft_term{node=\"own\"} 7\n"))}, nil
+}
+
+func TestGather_KeepsASlowNodeAndDropsOneThatIsDown(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const (
+			term = `raft_term{exported_node="own",cluster="a \"b\"",instance="a \"b\"/n1",job="raft",node="n1"} 7`
+			down = `harness_node_up{cluster="a \"b\"",instance="a \"b\"/n1",job="raft",node="n1"} 0`
+		)
+		node := &slowNode{}
+		target := observe.Target{Node: "n1", URL: "http://n1/metrics"}
+		clusters := []*Cluster{{Name: `a "b"`, Nodes: func() []observe.Target { return []observe.Target{target} }}}
+		expect := func(has, lacks string) {
+			t.Helper()
+			var page strings.Builder
+			began := time.Now()
+			err := writePage(&page, gather(&http.Client{Transport: node}, clusters))
+			if err != nil || !strings.Contains(page.String(), has) || strings.Contains(page.String(), lacks) || time.Since(began) > answerTime {
+				t.Errorf("%v after %v; want %s and not %s in:\n%s", err, time.Since(began), has, lacks, &page)
+			}
 		}
-	}
+		expect(term, down)
+		node.delay = 2 * time.Second
+		expect(term, down)
+		target.URL = ""
+		expect(down, term)
+		time.Sleep(node.delay)
+		expect(down, term)
+	})
 }
 
 func TestShow_WaitsOnlyOnceForAPrometheusThatHasStopped(t *testing.T) {

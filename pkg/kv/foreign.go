@@ -19,6 +19,14 @@ func secondCluster(st raft.Status) *overview.SecondCluster {
 	return &overview.SecondCluster{Peers: st.ForeignPeers, Outsiders: st.Outsiders, FoundsNothing: st.FoundsNothing}
 }
 
+// wiped returns the members that this node has seen without their data, or nil.
+func wiped(st raft.Status) *overview.Wiped {
+	if len(st.WipedPeers) == 0 {
+		return nil
+	}
+	return &overview.Wiped{Peers: st.WipedPeers}
+}
+
 // checkCluster reports a second cluster. A node with a leader stays ready, or a stray node could take a healthy cluster out of service.
 func (s *Service) checkCluster(context.Context) error {
 	st := s.replica.Status()

@@ -47,7 +47,7 @@ func (s *Service) state(st raft.Status) *overview.State {
 		LastIndex: st.LastIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex, DueIndex: st.DueIndex,
 		DiskFreeBytes: s.options.DiskFree(), DiskFull: st.DiskFull,
 		Timing: s.options.Timing, SlowCalls: s.options.SlowCalls(), Heartbeats: s.heartbeats(),
-		CommitStall: s.commits.stall(st), SecondCluster: secondCluster(st), WipedPeers: st.WipedPeers,
+		CommitStall: s.commits.stall(st), SecondCluster: secondCluster(st), Wiped: wiped(st),
 	}
 	if st.DiskHangs {
 		state.DiskHangsMS = max(1, time.Since(st.DiskWaiting).Milliseconds())

@@ -32,7 +32,7 @@ type statusBody struct {
 	ForeignPeers []protocol.NodeID    `json:"foreign_peers,omitempty"`
 
 	SecondCluster *overview.SecondCluster `json:"second_cluster,omitempty"`
-	WipedPeers    []protocol.NodeID       `json:"wiped_peers,omitempty"`
+	Wiped         *overview.Wiped         `json:"wiped,omitempty"`
 }
 
 func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
@@ -41,7 +41,7 @@ func (s *Service) status(w http.ResponseWriter, _ *http.Request) error {
 		ID: st.ID, Cluster: s.options.Cluster, Role: st.Role.String(), Term: st.Term, Leader: st.Leader,
 		LastIndex: st.LastIndex, DurableIndex: st.DurableIndex, CommitIndex: st.CommitIndex, AppliedIndex: st.AppliedIndex,
 		Members: st.Configuration.IDs(), Incarnation: s.options.Incarnation, Heartbeats: s.heartbeats(),
-		ForeignPeers: st.ForeignPeers, SecondCluster: secondCluster(st), WipedPeers: st.WipedPeers,
+		ForeignPeers: st.ForeignPeers, SecondCluster: secondCluster(st), Wiped: wiped(st),
 	})
 	return nil
 }

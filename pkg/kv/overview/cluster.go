@@ -37,7 +37,7 @@ type State struct {
 
 	SecondCluster *SecondCluster `json:"second_cluster,omitempty"` // nil: it has met none
 
-	WipedPeers []protocol.NodeID `json:"wiped_peers,omitempty"` // members that it last saw with another data directory
+	Wiped *Wiped `json:"wiped,omitempty"` // nil: it has seen no member without its data
 }
 
 // Heartbeats counts the heartbeats of a node to the peer that got the most.

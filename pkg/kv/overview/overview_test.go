@@ -46,18 +46,18 @@ func TestJudge(t *testing.T) {
 		},
 		"a majority has lost its disks": {
 			false,
-			[]Node{with(says("n1", ""), func(n *Node) { n.WipedPeers = []protocol.NodeID{"n2", "n3"} }), silent("n2"), says("n3", "")},
+			[]Node{with(says("n1", ""), func(n *Node) { n.Wiped = &Wiped{Peers: []protocol.NodeID{"n2", "n3"}} }), silent("n2"), says("n3", "")},
 			"",
 			[]string{"There is no quorum, because the data of n2, n3 is lost", "n2 has lost its data", "n3 has lost its data"},
 		},
 		"one disk is lost, and one node is down": {
 			false,
-			[]Node{with(says("n1", ""), func(n *Node) { n.WipedPeers = []protocol.NodeID{"n2"} }), silent("n2"), silent("n3")},
+			[]Node{with(says("n1", ""), func(n *Node) { n.Wiped = &Wiped{Peers: []protocol.NodeID{"n2"}} }), silent("n2"), silent("n3")},
 			"",
 			[]string{"There is no quorum: 2 of 3 voters must answer, and only n1 can be reached. Start or reconnect n3.", "n2 has lost", "n3 does"},
 		},
 		"a duplicate of a sound member": {
-			false, []Node{with(says("n1", "n1"), func(n *Node) { n.WipedPeers = []protocol.NodeID{"n2"} }), says("n2", "n1")}, "n1", nil,
+			false, []Node{with(says("n1", "n1"), func(n *Node) { n.Wiped = &Wiped{Peers: []protocol.NodeID{"n2"}} }), says("n2", "n1")}, "n1", nil,
 		},
 		"a leader that has just lost its followers": {
 			false, []Node{says("n1", "n1"), silent("n2"), silent("n3")}, "", []string{"There is no quorum", "n2", "n3"},

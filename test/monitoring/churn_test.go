@@ -111,7 +111,7 @@ func TestWatch_ShowsScenarios(t *testing.T) {
 		cmdtest.SkipOnBusyHost(t, why)
 	}
 	for _, scenario := range []string{"split-vote", "steady"} {
-		for _, metric := range []string{"raft_heartbeats_sent_total", "chaosproxy_connections"} {
+		for _, metric := range []string{"raft_heartbeats_sent_total", "chaosproxy_frames_total"} {
 			if len(p.now(fmt.Sprintf(`last_over_time(%s{cluster=%q}[10m])`, metric, scenario))) == 0 {
 				t.Errorf("Prometheus has no %s of %s", metric, scenario)
 			}
@@ -123,6 +123,16 @@ func TestWatch_ShowsScenarios(t *testing.T) {
 	p.await("the clusters to be gone", func() bool { return len(p.now("raft_term")) == 0 })
 	if gone := p.now(`last_over_time(up{job="raft"}[1h])`); len(gone) > 0 {
 		t.Errorf("RaftClusterGone would fire for %v", gone)
+	}
+}
+
+func TestRelayPassesOnWhatIsAskedOfTheProxy(t *testing.T) {
+	for _, q := range readExpressions(t) {
+		for _, metric := range regexp.MustCompile(`chaosproxy_\w+`).FindAllString(q.expr, -1) {
+			if !slices.Contains(dashboards.ProxyMetrics(), strings.TrimSuffix(metric, "_bucket")) {
+				t.Errorf("%s uses %s: add it to dashboards.ProxyMetrics", q.title, metric)
+			}
+		}
 	}
 }
 

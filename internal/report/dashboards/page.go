@@ -1,18 +1,15 @@
 package dashboards
 
 import (
-	"cmp"
+	"bufio"
+	"bytes"
 	"context"
-	"io"
-	"maps"
+	"fmt"
 	"net/http"
-	"slices"
+	"net/url"
+	"strings"
 	"sync"
 	"time"
-
-	dto "github.com/prometheus/client_model/go"
-	"github.com/prometheus/common/expfmt"
-	"github.com/prometheus/common/model"
 
 	"whitewater/internal/evidence/observe"
 )
@@ -33,27 +30,33 @@ type Cluster struct {
 	Proxy *observe.Target         // nil: it has none
 	Nodes func() []observe.Target // those that have been started; one that is down or frozen has no URL
 
-	mu       sync.Mutex          // guards the fields below
-	pages    map[string]families // the last one of each process, with its labels; the proxy has the name ""
+	mu       sync.Mutex        // guards the fields below
+	pages    map[string][]byte // the last one of each process, with its labels; the proxy has the name ""
 	fetching map[string]bool
 }
 
-// families are metrics by their names.
-type families map[string]*dto.MetricFamily
+// ProxyMetrics returns those that the dashboards and the alerts use. The proxy has many more for each link.
+func ProxyMetrics() []string {
+	return []string{
+		"chaosproxy_faults_active", "chaosproxy_frames_affected_total", "chaosproxy_frames_total", "chaosproxy_injected_delay_seconds",
+		"chaosproxy_witness_heartbeats_total", "chaosproxy_witness_violations_total",
+	}
+}
 
 // gather fetches the pages of all processes at the same time. On a busy host, a process may answer too late. Then its last page stands
 // in, because a gap would show a cluster without a leader.
-func gather(client *http.Client, clusters []*Cluster) families {
-	all := families{}
+func gather(client *http.Client, clusters []*Cluster) (pages [][]byte) {
 	var fetches sync.WaitGroup
 	for _, c := range clusters {
 		if c.Proxy != nil {
-			c.refresh(&fetches, client, *c.Proxy, map[string]string{"job": "chaosproxy", "cluster": c.Name, "instance": c.Name})
+			proxy := *c.Proxy
+			proxy.URL += "?" + url.Values{"name[]": ProxyMetrics()}.Encode()
+			c.refresh(&fetches, client, proxy, labelsOf("chaosproxy", c.Name, c.Name))
 		}
 		for _, node := range c.Nodes() {
 			// The instance has no port, so that the next run of the scenario continues the same series.
-			labels := map[string]string{"job": "raft", "cluster": c.Name, "node": node.Node, "instance": c.Name + "/" + node.Node}
-			all.add(withLabels(upPage(node.URL != ""), labels))
+			labels := labelsOf("raft", c.Name, c.Name+"/"+node.Node) + ",node=" + quote(node.Node)
+			pages = append(pages, upPage(labels, node.URL != ""))
 			c.refresh(&fetches, client, node, labels)
 		}
 	}
@@ -66,19 +69,19 @@ func gather(client *http.Client, clusters []*Cluster) families {
 	for _, c := range clusters {
 		c.mu.Lock()
 		for _, page := range c.pages {
-			all.add(page)
+			pages = append(pages, page)
 		}
 		c.mu.Unlock()
 	}
-	return all
+	return pages
 }
 
 // refresh begins to fetch the page of a process, unless that is under way. It forgets the page of one that is not running.
-func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target observe.Target, labels map[string]string) {
+func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target observe.Target, labels string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.pages == nil {
-		c.pages = map[string]families{}
+		c.pages = map[string][]byte{}
 		c.fetching = map[string]bool{}
 	}
 	if target.URL == "" {
@@ -90,7 +93,7 @@ func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target o
 	}
 	c.fetching[target.Node] = true
 	fetches.Go(func() {
-		page := withLabels(fetch(client, target), labels)
+		page := fetch(client, target, labels)
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		c.pages[target.Node] = page
@@ -98,16 +101,25 @@ func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target o
 	})
 }
 
-func upPage(isRunning bool) families {
-	value := 0.0
+func labelsOf(job, cluster, instance string) string {
+	return "job=" + quote(job) + ",cluster=" + quote(cluster) + ",instance=" + quote(instance)
+}
+
+func quote(value string) string {
+	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(strings.ToValidUTF8(value, "?")) + `"`
+}
+
+func upPage(labels string, isRunning bool) []byte {
+	value := 0
 	if isRunning {
 		value = 1
 	}
-	return families{nodeUp: {Name: new(nodeUp), Type: dto.MetricType_GAUGE.Enum(), Metric: []*dto.Metric{{Gauge: &dto.Gauge{Value: &value}}}}}
+	return fmt.Appendf(nil, "%s{%s} %d\n", nodeUp, labels, value)
 }
 
-// fetch returns nil after any error. The dashboards then show a gap, as for a node that Prometheus cannot reach.
-func fetch(client *http.Client, target observe.Target) families {
+// fetch returns a page with further labels, or nil after any error. The dashboards then show a gap, as for a node that Prometheus cannot
+// reach.
+func fetch(client *http.Client, target observe.Target, labels string) []byte {
 	ctx, cancel := context.WithTimeout(context.Background(), fetchTime)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, target.URL, nil)
@@ -120,46 +132,29 @@ func fetch(client *http.Client, target observe.Target) families {
 		return nil
 	}
 	defer response.Body.Close()
-	parser := expfmt.NewTextParser(model.LegacyValidation)
-	page, err := parser.TextToMetricFamilies(http.MaxBytesReader(nil, response.Body, maxPageBytes))
-	if err != nil || response.StatusCode != http.StatusOK {
+	var page []byte
+	lines := bufio.NewScanner(http.MaxBytesReader(nil, response.Body, maxPageBytes))
+	for lines.Scan() {
+		page = appendSample(page, lines.Bytes(), labels)
+	}
+	if lines.Err() != nil || response.StatusCode != http.StatusOK {
 		return nil
 	}
 	return page
 }
 
-// withLabels adds labels to each metric of a page. As in Prometheus, a label of the same name gets the prefix exported_.
-func withLabels(page families, labels map[string]string) families {
-	var added []*dto.LabelPair
-	for _, name := range slices.Sorted(maps.Keys(labels)) {
-		added = append(added, &dto.LabelPair{Name: new(name), Value: new(labels[name])})
+// appendSample adds a line with further labels, unless it is a comment. It works on the text, because parsing the pages of six clusters
+// each second would take a whole processor. No metric of raftnode or of the proxy has one of these labels.
+func appendSample(page, line []byte, labels string) []byte {
+	end := bytes.IndexAny(line, "{ ")
+	if end <= 0 || line[0] == '#' {
+		return page
 	}
-	for _, family := range page {
-		for _, metric := range family.Metric {
-			for _, own := range metric.Label {
-				if _, clashes := labels[own.GetName()]; clashes {
-					own.Name = new("exported_" + own.GetName())
-				}
-			}
-			metric.Label = slices.Concat(metric.Label, added)
-		}
+	page = append(append(append(page, line[:end]...), '{'), labels...)
+	if line[end] == '{' {
+		page = append(append(page, ','), line[end+1:]...)
+	} else {
+		page = append(append(page, '}'), line[end:]...)
 	}
-	return page
-}
-
-func (f families) add(page families) {
-	for name, family := range page {
-		known := cmp.Or(f[name], &dto.MetricFamily{Name: family.Name, Help: family.Help, Type: family.Type})
-		known.Metric = append(known.Metric, family.Metric...)
-		f[name] = known
-	}
-}
-
-func writePage(w io.Writer, all families) error {
-	for _, family := range all {
-		if _, err := expfmt.MetricFamilyToText(w, family); err != nil {
-			return err
-		}
-	}
-	return nil
+	return append(page, '\n')
 }

@@ -143,5 +143,7 @@ func (r *Relay) serve(w http.ResponseWriter, _ *http.Request) {
 	r.scrapedAt = time.Now()
 	r.mu.Unlock()
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-	_ = writePage(w, gather(r.client, clusters)) // Prometheus may have gone
+	for _, page := range gather(r.client, clusters) {
+		_, _ = w.Write(page) // Prometheus may have gone
+	}
 }

@@ -1,6 +1,7 @@
 package dashboards
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"net/http"
@@ -32,25 +33,25 @@ type slowNode struct{ delay time.Duration }
 
 func (n *slowNode) RoundTrip(*http.Request) (*http.Response, error) {
 	time.Sleep(n.delay)
-	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader("raft_term{node=\"own\"} 7\n"))}, nil
+	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader("# TYPE raft_term gauge\nraft_term 7\nraft_role{role=\"leader\"} 1\n"))}, nil
 }
 
 func TestGather_KeepsASlowNodeAndDropsOneThatIsDown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const (
-			term = `raft_term{exported_node="own",cluster="a \"b\"",instance="a \"b\"/n1",job="raft",node="n1"} 7`
-			down = `harness_node_up{cluster="a \"b\"",instance="a \"b\"/n1",job="raft",node="n1"} 0`
+			labels = `job="raft",cluster="a \"b\"",instance="a \"b\"/n1",node="n1"`
+			term   = "} 1\nraft_term{" + labels + "} 7\nraft_role{" + labels + `,role="leader"} 1`
+			down   = "harness_node_up{" + labels + "} 0"
 		)
 		node := &slowNode{}
 		target := observe.Target{Node: "n1", URL: "http://n1/metrics"}
 		clusters := []*Cluster{{Name: `a "b"`, Nodes: func() []observe.Target { return []observe.Target{target} }}}
 		expect := func(has, lacks string) {
 			t.Helper()
-			var page strings.Builder
 			began := time.Now()
-			err := writePage(&page, gather(&http.Client{Transport: node}, clusters))
-			if err != nil || !strings.Contains(page.String(), has) || strings.Contains(page.String(), lacks) || time.Since(began) > answerTime {
-				t.Errorf("%v after %v; want %s and not %s in:\n%s", err, time.Since(began), has, lacks, &page)
+			page := string(bytes.Join(gather(&http.Client{Transport: node}, clusters), nil))
+			if !strings.Contains(page, has) || strings.Contains(page, lacks) || time.Since(began) > answerTime {
+				t.Errorf("after %v; want %s and not %s in:\n%s", time.Since(began), has, lacks, page)
 			}
 		}
 		expect(term, down)

@@ -1,6 +1,9 @@
 package huntfolder
 
 import (
+	"cmp"
+
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 )
@@ -39,4 +42,13 @@ func attempts(all, counted []Run, failures []Failure) map[request.Aim]Attempts {
 		return nil
 	}
 	return aims
+}
+
+// addTo counts the faults that a list has survived. Their run has no record if it was interrupted after their checkpoint. c may be nil.
+func (c *Checklist) addTo(aims map[request.Aim]Attempts) {
+	for _, r := range cmp.Or(c, &Checklist{}).Entries {
+		if a, isKnown := aims[r.Aim]; isKnown && r.Standing == listed.Survived {
+			aims[r.Aim] = Attempts{Hit: true, Survived: true, Failure: a.Failure}
+		}
+	}
 }

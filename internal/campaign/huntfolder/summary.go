@@ -118,6 +118,7 @@ func (f *Folder) Summary() (Summary, error) {
 		return Summary{}, err
 	}
 	s.Notes = append(s.Notes, s.notesOfList(m)...)
+	s.Checklist.addTo(s.Requests)
 	s.Warnings = s.Checklist.withoutAttributed(f.groupWarnings(runs))
 	s.compareWithAccepted(m, runs)
 	if m.Scope != "" {

@@ -203,3 +203,21 @@ func TestLine_AChecklistHasOneLineWithoutSteps(t *testing.T) {
 		}
 	}
 }
+
+func TestEnding_OfAnInterruptedHuntAgreesWithItsList(t *testing.T) {
+	lost := request.Aim{From: "api", To: "pay", Name: "POST /charges", Then: request.LoseReply}
+	held := request.Aim{From: "api", To: "pay", Name: "POST /charges", Then: request.Hold}
+	f := must(huntfolder.Create(t.TempDir(), huntfolder.Manifest{System: "shop", Shard: 1, Shards: 1}))
+	survived := listed.Result{Fault: listed.Fault{Aim: lost}, Standing: listed.Survived}
+	err := errors.Join(
+		f.Add(huntfolder.Run{Number: 1, Verdict: check.Pass, NewAims: []request.Aim{lost, held}}),
+		f.SaveChecklist(huntfolder.Checklist{Entries: []listed.Result{survived}}),
+	)
+	var ending strings.Builder
+	if err := errors.Join(err, must(Read(f)).WriteEnding(&ending)); err != nil {
+		t.Fatal(err)
+	}
+	wantCounts(t, ending.String(), map[string]int{
+		"1 survived, 0 failed, 0 undecided, 1 left to the search after the checklist": 1, "1 of the checklist's 1 fault tried": 1, "not yet tried": 0,
+	})
+}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/network/request"
 )
 
@@ -99,6 +100,10 @@ func (h *Hunt) requestCounts() string {
 	for _, a := range h.Requests {
 		counts[standingOf(a)]++
 	}
-	return fmt.Sprintf("%s at requests: %s survived, %s failed, %s undecided, %s not yet tried", count(len(h.Requests), "possible fault"),
-		digits(counts[survived]), digits(counts[failed]), digits(counts[undecided]), digits(counts[untried]))
+	rest := untried.String()
+	if counts[untried] > 0 && h.Checklist != nil && h.Checklist.Count(listed.Untried) == 0 { // a search has more of them than its list
+		rest = "left to the search after the checklist"
+	}
+	return fmt.Sprintf("%s at requests: %s survived, %s failed, %s undecided, %s %s", count(len(h.Requests), "possible fault"),
+		digits(counts[survived]), digits(counts[failed]), digits(counts[undecided]), digits(counts[untried]), rest)
 }

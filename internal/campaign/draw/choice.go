@@ -72,7 +72,7 @@ func Choose(names []string) (without []string, err error) {
 		name, sign := cutSign(text)
 		switch {
 		case !slices.Contains(Kinds(), name) && !isAction(name):
-			return nil, fmt.Errorf("unknown kind of fault %q: choose from %s; write -KIND to exclude one, or +KIND to add one", name, Choices())
+			return nil, fmt.Errorf("unknown kind of fault %q", name)
 		case sign == "-":
 			excluded = append(excluded, name)
 		default:

@@ -21,6 +21,10 @@ const (
 	raceTries = 3
 )
 
+// Choices has the names for --faults that a list can have.
+const Choices = "kill, pause, power, request, stop; at requests: lose, lose-reply, close, close-reply, cut-reply, error, throttle, abort, " +
+	"hold-reply, late, late-reply, dead, kill-caller, kill-callee, pause-caller, close-idle, reset-idle, forget"
+
 // Source is what a list is made from.
 type Source struct {
 	Drawer    draw.Drawer // says which faults the user allows, and which the system must survive

@@ -277,3 +277,15 @@ func TestList_AbortsEachWriteOfATransactionWithoutASuite(t *testing.T) {
 		t.Errorf("got %v, want %v", hits, want)
 	}
 }
+
+func TestChoices_NameAllThatAListTries(t *testing.T) {
+	names := strings.Split(strings.Replace(survey.Choices, "; at requests: ", ", ", 1), ", ")
+	if _, err := draw.Choose(names); err != nil {
+		t.Error(err)
+	}
+	for _, f := range shopList(checklisttest.Drawer(t)) {
+		if f.Aim.Then != "" && !slices.Contains(names, string(f.Aim.Then)) {
+			t.Errorf("%s is not offered", f.Aim.Then)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
+	"whitewater/internal/checklist/survey"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
 	"whitewater/internal/launch"
@@ -46,9 +47,13 @@ const maxJobs = 10_000
 // options checks the flags, and returns the options that follow from them alone.
 func (f *Command) options() (campaign.Options, error) {
 	o := campaign.Options{For: f.For, Options: findings.Options{ShrinkFor: f.ShrinkFor, First: f.First, Control: f.Control, Parallel: f.Parallel}}
+	choices := draw.Choices()
+	if f.isChecklist {
+		choices = survey.Choices
+	}
 	var err error
 	if o.Drawer.Without, err = draw.Choose(f.Faults); err != nil {
-		return o, shell.Usage("--faults: %w", err)
+		return o, shell.Usage("--faults: %w: choose from %s; write -KIND to exclude one, or +KIND to add one", err, choices)
 	}
 	o.Drawer.Asked = draw.Asked(f.Faults)
 	if o.Stop, err = f.readDeadline(); err != nil {

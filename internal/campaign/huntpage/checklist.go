@@ -193,6 +193,15 @@ func (h *Hunt) listOnPage() *pageList {
 	return p
 }
 
+// continuation returns the command that goes on; "" for a list that has nothing left to try.
+func (h *Hunt) continuation() string {
+	isOpen := func(r listed.Result) bool { return r.Standing == listed.Untried || r.IsTriedAgain() }
+	if h.isList() && len(h.Missing) == 0 && !slices.ContainsFunc(h.Checklist.Entries, isOpen) {
+		return ""
+	}
+	return h.Manifest.Again
+}
+
 // listResults returns a result for each fault, as a test runner has one for each test.
 func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 	seconds := h.Seconds / float64(h.Checklist.Size())

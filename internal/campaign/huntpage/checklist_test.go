@@ -221,3 +221,18 @@ func TestEnding_OfAnInterruptedHuntAgreesWithItsList(t *testing.T) {
 		"1 survived, 0 failed, 0 undecided, 1 left to the search after the checklist": 1, "1 of the checklist's 1 fault tried": 1, "not yet tried": 0,
 	})
 }
+
+func TestPage_OffersToContinueOnlyAnOpenList(t *testing.T) {
+	h := shopList(t, "")
+	h.Manifest.Again = "harness checklist shop.yaml"
+	for standing, want := range map[listed.Standing]int{listed.Survived: 0, listed.Failed: 0, listed.Untried: 1, listed.Unjudged: 1} {
+		h.Checklist.Entries = []listed.Result{{Standing: standing}}
+		var page strings.Builder
+		if err := h.WritePage(&page); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Count(page.String(), "Continue the list"); got != want {
+			t.Errorf("with a fault that is %q, the page offers that %d times", standing, got)
+		}
+	}
+}

@@ -83,7 +83,7 @@ func (h *Hunt) WritePage(w io.Writer) error {
 		"Failures": h.failures(h.Failures), "InDoubt": h.failures(h.InDoubt), "Instrumented": h.failures(h.Instrumented),
 		"Warnings": cut(h.warnings(), maxGroups), "Known": cut(h.Known, maxGroups), "Unknowns": cut(h.Unknowns, maxGroups),
 		"ListWarnings": h.listWarnings(), "WarningCount": h.warningCount(), "Seconds": h.seconds(), "BlindSpots": h.blindSpots(),
-		"List": h.listOnPage(), "Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
+		"Continue": h.continuation(), "List": h.listOnPage(), "Properties": h.properties(), "PropertyCounts": h.propertyCounts(),
 		"Requests": h.requestRows(false), "FirstRequests": h.requestRows(true), "RequestCounts": h.requestCounts(), "Actions": request.Actions(),
 		"Faults": faults, "Idle": idle, "Hit": hit, "Missed": missed, "Charts": h.charts(), "Coverage": h.coverage(),
 		"Style": template.CSS(style), "StyleHash": "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'",

@@ -182,6 +182,9 @@ type Result struct {
 	Skipped int `json:"skipped,omitempty"`
 }
 
+// IsTriedAgain reports whether a list that is continued drops the result.
+func (r Result) IsTriedAgain() bool { return r.IsPartial || (r.Standing == Unjudged && !r.InDoubt) }
+
 // Progress is how far a list has got.
 type Progress struct {
 	RunsEachTest  bool          // that is the last step before the faults are listed

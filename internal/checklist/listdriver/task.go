@@ -61,7 +61,7 @@ func recall(stored listed.Result) *entry {
 	if e.IsPartial {
 		e.partial = stored
 	}
-	if e.IsPartial || (e.Standing == listed.Unjudged && !e.InDoubt) {
+	if e.IsTriedAgain() {
 		e.set(listed.Result{})
 	}
 	if !e.isOpen() {

@@ -6,6 +6,8 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign/draw"
+	"whitewater/internal/launch"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
 )
 
@@ -30,4 +32,15 @@ func (f *Command) checkList(d draw.Drawer, name string) error {
 		return shell.Usage("a checklist targets requests, and sees them only if each service has a machine: %s doctor says whether this host allows machines", shell.Program())
 	}
 	return shell.Usage("the nodes of %s elect a leader or need a majority, so their bugs need several faults at once: use %s", d.System.Name, other)
+}
+
+// report calls a run of a checklist so. Its scenario keeps the name "hunt", because that helps to choose the test commands.
+func (f *Command) report(dir, again string) (string, error) {
+	if run, err := runfolder.Open(dir); err == nil && f.isChecklist && run.Manifest.Scenario == "hunt" {
+		run.Manifest.Scenario = "checklist"
+		if err := run.WriteJSON(runfolder.ManifestFile, run.Manifest); err != nil {
+			return "", err
+		}
+	}
+	return launch.ReportMoved(dir, again)
 }

@@ -96,7 +96,7 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 	}
 	o.Trials = f.launcher.Trials
 	o.Busy = ThisHost().Busy
-	o.Report = launch.ReportMoved
+	o.Report = f.report
 	return f.follow(ctx, name, o)
 }
 

@@ -59,7 +59,8 @@ func TestHunt_SearchesAfterItsList(t *testing.T) {
 						t.Error("a run of the list follows a drawn plan")
 					}
 					run, err := showRequests(s.Dir)
-					if err = errors.Join(err, sleep.For(ctx, 5*time.Second)); err == nil {
+					err = errors.Join(err, sleep.For(ctx, 5*time.Second))
+					if err == nil {
 						s.NextRound(run)
 					}
 					return trialtest.Finding(), err

@@ -166,7 +166,7 @@ func (d Drawer) isFair(a request.Aim) bool {
 	switch {
 	case !d.Draws(a.Then):
 		return false
-	case a.To == selector.Clients || a.From == selector.Clients && !sys.Has(system.ClientFaults):
+	case a.To == selector.Clients, a.From == selector.Clients && !sys.Has(system.ClientFaults):
 		return false
 	case !tested(a.From) && (!tested(a.To) || !a.Then.Is(request.LoseReply, request.KillCallee)):
 		return false
@@ -199,7 +199,8 @@ func leastWorn(d stage.Dice, all []Aim, most int, has func(Aim) bool) (chosen []
 	met, kinds := map[request.Aim]float64{}, kindsOf(all)
 	var left []candidate
 	for _, a := range all {
-		if met[linkOf(a)] += float64(a.Hit); has(a) {
+		met[linkOf(a)] += float64(a.Hit)
+		if has(a) {
 			left = append(left, candidate{a, a.wear() + a.lateness() + kinds.dullness(a.Aim) + d.Float64()/10})
 		}
 	}

@@ -170,7 +170,7 @@ func (t *timeline) firstAims() []Aim {
 	taken := map[string]int{}
 	return slices.DeleteFunc(leastWorn(t.Dice, t.known.Aims, fault.MaxRequests, func(a Aim) bool { return a.FirstStart }), func(a Aim) bool {
 		taken[a.From]++
-		return taken[a.From] > 2 || a.Hit > 0 && t.Chance(0.8)
+		return taken[a.From] > 2 || (a.Hit > 0 && t.Chance(0.8))
 	})
 }
 

@@ -72,12 +72,13 @@ func TestAims_RespectTheUser(t *testing.T) {
 	d.System.Roles[slices.Index(d.System.Roles.Names(), "db")].Spared = true
 	aims := orderAims(d)
 	unfair := func(a draw.Aim) bool {
-		return a.Then.Is(request.PauseCaller, request.PauseCallee) || a.To == "db" && a.Then.Is(request.KillCallee, request.Refuse)
+		return a.Then.Is(request.PauseCaller, request.PauseCallee) || (a.To == "db" && a.Then.Is(request.KillCallee, request.Refuse))
 	}
 	if len(aims) == 0 || slices.ContainsFunc(aims, unfair) {
 		t.Error(aims)
 	}
-	if d.Without = []string{"request"}; len(orderAims(d)) > 0 {
+	d.Without = []string{"request"}
+	if len(orderAims(d)) > 0 {
 		t.Error("--faults leaves out none")
 	}
 }

@@ -29,7 +29,8 @@ func (k *Keeper) control(ctx context.Context, i int) (err error) {
 	f.Control, err = k.controlOf(ctx, f)
 	k.campaign.Lock()
 	defer k.campaign.Unlock()
-	if k.progress.Controlling = ""; err != nil {
+	k.progress.Controlling = ""
+	if err != nil {
 		return err
 	}
 	k.failures[i] = f

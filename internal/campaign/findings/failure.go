@@ -150,7 +150,8 @@ func (k *Keeper) outcomeAmong(all []trial.Symptom, result runfolder.Result, fail
 		return k.Knows(s) || len(matched) > 0
 	})
 	for _, f := range slices.SortedStableFunc(slices.Values(result.Faults), func(a, b check.Fault) int { return cmp.Compare(a.From, b.From) }) {
-		if o.Begun = append(o.Begun, f.Name); all[i].Shown == 0 || f.From <= all[i].Shown {
+		o.Begun = append(o.Begun, f.Name)
+		if all[i].Shown == 0 || f.From <= all[i].Shown {
 			o.Suspect = f.Name
 		}
 		if f.HadEffect() {

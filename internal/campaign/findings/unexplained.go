@@ -83,7 +83,8 @@ func (k *Keeper) shrinkUnexplained(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if f.Triggers = k.shrunkTriggers(result); f.Triggers != nil {
+	f.Triggers = k.shrunkTriggers(result)
+	if f.Triggers != nil {
 		same := k.relative(f.Key, f.Triggers[0].Resembles)
 		if same < 0 {
 			return k.setApart(f.Apart(), u, result)
@@ -96,7 +97,8 @@ func (k *Keeper) shrinkUnexplained(ctx context.Context) (err error) {
 }
 
 func (k *Keeper) setApart(f huntfolder.Failure, u *unexplained, shrunk shrink.Result) (err error) {
-	if f.Found, err = k.keep(&f, found, shrink.Result{Plan: u.plan, Example: u.outcome, Failed: 1, Tried: 1}); err != nil {
+	f.Found, err = k.keep(&f, found, shrink.Result{Plan: u.plan, Example: u.outcome, Failed: 1, Tried: 1})
+	if err != nil {
 		return err
 	}
 	example, err := k.keep(&f, smallest, shrunk)

@@ -85,7 +85,8 @@ func (k Known) mark(r *Run) {
 	}
 	i := slices.IndexFunc(r.Findings, func(f Finding) bool { return !f.Known })
 	listed := slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Known && f.Summary == r.Summary })
-	if r.Known = i < 0; !r.Known && (listed || k.Has(Finding{Cause: r.Cause, Broad: r.Broad, Summary: r.Summary})) {
+	r.Known = i < 0
+	if !r.Known && (listed || k.Has(Finding{Cause: r.Cause, Broad: r.Broad, Summary: r.Summary})) {
 		r.Check, r.Cause, r.Broad, r.Summary = r.Findings[i].Check, r.Findings[i].Cause, r.Findings[i].Broad, r.Findings[i].Summary
 	}
 }

@@ -32,7 +32,8 @@ func openIn(t *testing.T, suite string, derive func(*system.System)) (*huntfolde
 	f.Dir, f.Shard, f.Suite = "list", "1/1", suite
 	f.launcher = &launch.Launcher{}
 	sys, err := f.FindSystem(".")
-	if err = cmp.Or(err, f.Apply(sys)); err != nil {
+	err = cmp.Or(err, f.Apply(sys))
+	if err != nil {
 		t.Fatal(err)
 	}
 	for _, keys := range sys.Images() {

@@ -32,7 +32,7 @@ func runSteps(checked string) error {
 	cmd := exec.Command("scripts/steps", due...)
 	cmd.Stdout = os.Stdout
 	cmd.Stderr = os.Stderr
-	cmd.Env = append(os.Environ(), passedVariable+"="+file)
+	cmd.Env = append(os.Environ(), passedVariable+"="+file, "MAKEFLAGS=", since+"=", "ZOO_EVERY=") // a smaller step must not count as the whole
 	return cmd.Run()
 }
 

@@ -36,15 +36,18 @@ func TestReader_TellsASoundSystemFromABrokenOneInEachFormat(t *testing.T) {
 			"", "test_a failed: Error: " + lost,
 		},
 		"a parent beside a subtest that always fails": {
-			printed{output: outdated + fails}, printed{output: outdated + "=== NAME  TestKept\n    a_test.go:63: " + lost + "\n" + fails},
+			printed{output: outdated + fails},
+			printed{output: outdated + "=== NAME  TestKept\n    a_test.go:63: " + lost + "\n" + fails},
 			"TestKept/outdated", "TestKept failed: " + lost,
 		},
 		"a panic outside any test": {
-			printed{output: passes}, printed{output: begins + "panic: " + lost + "\n" + stack},
+			printed{output: passes},
+			printed{output: begins + "panic: " + lost + "\n" + stack},
 			"", "package of the suite failed: panic: " + lost,
 		},
 		"a timeout of Go": {
-			printed{output: passes}, printed{output: begins + "panic: test timed out after 1s\n\trunning tests:\n\t\tTestKept (1s)\n" + stack},
+			printed{output: passes},
+			printed{output: begins + "panic: test timed out after 1s\n\trunning tests:\n\t\tTestKept (1s)\n" + stack},
 			"", "package of the suite failed: panic: test timed out after 1s",
 		},
 	} {

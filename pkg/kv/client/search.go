@@ -14,14 +14,14 @@ import (
 )
 
 // search asks all nodes who leads, while one of them is silent. It believes only a node that says so of itself: the others name a frozen
-// leader until they elect the next. A silent leader that is only slow keeps its calls.
+// leader until they elect the next. A node that answers the search is only slow, and keeps its calls.
 type search struct {
 	client *Client
 	silent *node
 
-	mu       sync.Mutex // guards the fields below
-	asked    map[string]bool
-	silentID string // "": the silent node has not answered the search either
+	mu     sync.Mutex // guards the fields below
+	asked  map[string]bool
+	answer api.LeaderReply // of the silent node; zero: it has not answered the search either
 }
 
 // searchLeader starts a search, which lasts until ctx ends.
@@ -63,7 +63,7 @@ func (s *search) keepAsking(ctx context.Context, address string) {
 			pause(ctx, watchTick)
 			continue
 		case address == s.silent.options.Address:
-			s.identify(reply.Node)
+			s.identify(reply)
 			return
 		case reply.Leads && known.Node == "":
 			// This may be the silent node under another address. Then that one answers about as fast.
@@ -72,22 +72,25 @@ func (s *search) keepAsking(ctx context.Context, address string) {
 		known = reply
 		if !reply.Leads {
 			s.include(ctx, reply.Leader)
-		} else if ctx.Err() == nil && !s.isSilentNode(reply.Node) {
+		} else if ctx.Err() == nil && !s.keepsCalls(reply.Node) {
 			s.client.replace(s.silent, address)
 		}
 	}
 }
 
-func (s *search) identify(id string) {
+func (s *search) identify(answer api.LeaderReply) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.silentID = id
+	s.answer = answer
 }
 
-func (s *search) isSilentNode(id string) bool {
+// keepsCalls reports whether the silent node is this leader, or a follower. A follower refuses a write once all of it has arrived, and
+// the write can then go to the leader. To end it earlier would leave its outcome unknown.
+func (s *search) keepsCalls(leader string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return id == s.silentID
+	isFollower := s.answer.Node != "" && !s.answer.Leads
+	return isFollower || s.answer.Node == leader
 }
 
 // replace moves all callers from a silent node to the leader, and ends the calls that wait for the silent one.

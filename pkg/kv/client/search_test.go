@@ -110,3 +110,22 @@ func TestClient_ASlowLeaderKeepsItsWrite_AlsoUnderTwoAddresses(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// A large value on a narrow link keeps a follower silent for as long as it takes to arrive.
+func TestClient_ASlowFollowerKeepsItsWrite(t *testing.T) {
+	t.Parallel()
+	leader := &Member{says: api.LeaderReply{Node: "n1", Leads: true, Term: 1}}
+	follower := &Member{says: api.LeaderReply{Node: "n2", Leader: leader.serve(t), Term: 1}, thawed: make(chan struct{})}
+	c, ctx := startClient(t, Options{Addresses: []string{follower.serve(t)}})
+	c.search = func(ctx context.Context, silent *node) {
+		s := &search{client: c, silent: silent, asked: map[string]bool{}}
+		s.keepAsking(ctx, silent.options.Address) // first, because the machine may be busy
+		s.include(ctx, follower.says.Leader)
+		for leader.asked.Load() < 3 && pause(ctx, time.Millisecond) {
+		}
+		close(follower.thawed)
+	}
+	if _, err := c.Put(ctx, "k", nil); err != nil {
+		t.Error(err)
+	}
+}

@@ -55,8 +55,20 @@ func (c *Cluster) IsApartFrom(other Cluster) bool {
 	if c.ID != other.ID {
 		return true
 	}
+	if len(c.Directories) == 0 || len(other.Directories) == 0 { // an older release, or a node without a log
+		return c.hasNamesake(other.Node(other.Asked))
+	}
 	isShared := func(directory string) bool { return slices.Contains(other.Directories, directory) }
-	return len(c.Directories) > 0 && len(other.Directories) > 0 && !slices.ContainsFunc(c.Directories, isShared)
+	return !slices.ContainsFunc(c.Directories, isShared)
+}
+
+// hasNamesake reports whether the member with a node's id is another process.
+func (c *Cluster) hasNamesake(n *Node) bool {
+	if n == nil || n.State == nil {
+		return false
+	}
+	member := c.Node(n.ID)
+	return member != nil && member.State != nil && member.URL != n.URL
 }
 
 // Describe says why the node is left out of a cluster with the given id.

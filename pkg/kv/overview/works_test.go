@@ -20,19 +20,24 @@ func TestMerge_WorksOnlyAsOneClusterThatCommits(t *testing.T) {
 	survivor := with(says("n4", ""), func(n *Node) { n.SecondCluster = &SecondCluster{Peers: []protocol.NodeID{"n1"}} })
 	renamed := view("n2", "d1", says("n2", "n2"))
 	renamed.ID = "other"
+	older := sound(n2, n3)
+	older.Directories = nil
+	namesake := view("n2", "d9", with(says("n2", "n2"), func(n *Node) { n.URL = "http://elsewhere" }))
 	for name, test := range map[string]struct {
 		views    []Cluster
 		works    bool
 		problems []string // parts
 	}{
-		"sound":               {[]Cluster{sound(n2, n3), view("n2", "d1", says("n1", "n1"), n2, n3)}, true, nil},
-		"a survivor":          {[]Cluster{view("n4", "old", survivor, silent("n1")), sound(n2, n3)}, false, []string{"n4 has met a second cluster"}},
-		"the same default id": {[]Cluster{sound(n2, n3), view("n2", "d9", says("n2", "n2"))}, false, []string{"another cluster with the same id"}},
-		"another id":          {[]Cluster{sound(n2, n3), renamed}, false, []string{"belongs to cluster other"}},
-		"a removed node":      {[]Cluster{sound(n2, n3), view("n4", "d1", says("n4", "n1"), silent("n1"))}, true, []string{"n4 is not a member"}},
-		"one full follower":   {[]Cluster{sound(n2, full(n3))}, true, []string{"disk of n3"}},
-		"a full majority":     {[]Cluster{sound(full(n2), full(n3))}, false, []string{"Writes fail", "disk of n2", "disk of n3"}},
-		"a full leader":       {[]Cluster{view("n1", "d1", full(says("n1", "n1")), n2, n3)}, false, []string{"hangs on n1.", "disk of n1"}},
+		"sound":                {[]Cluster{sound(n2, n3), view("n2", "d1", says("n1", "n1"), n2, n3)}, true, nil},
+		"a survivor":           {[]Cluster{view("n4", "old", survivor, silent("n1")), sound(n2, n3)}, false, []string{"n4 has met a second cluster"}},
+		"the same default id":  {[]Cluster{sound(n2, n3), view("n2", "d9", says("n2", "n2"))}, false, []string{"another cluster with the same id"}},
+		"another id":           {[]Cluster{sound(n2, n3), renamed}, false, []string{"belongs to cluster other"}},
+		"an older release":     {[]Cluster{older, view("n2", "d1", says("n1", "n1"), n2, n3)}, true, nil},
+		"a namesake beside it": {[]Cluster{older, namesake}, false, []string{"n2 at http://elsewhere belongs to another cluster"}},
+		"a removed node":       {[]Cluster{sound(n2, n3), view("n4", "d1", says("n4", "n1"), silent("n1"))}, true, []string{"n4 is not a member"}},
+		"one full follower":    {[]Cluster{sound(n2, full(n3))}, true, []string{"disk of n3"}},
+		"a full majority":      {[]Cluster{sound(full(n2), full(n3))}, false, []string{"Writes fail", "disk of n2", "disk of n3"}},
+		"a full leader":        {[]Cluster{view("n1", "d1", full(says("n1", "n1")), n2, n3)}, false, []string{"hangs on n1.", "disk of n1"}},
 		"never joined": {
 			[]Cluster{sound(n2, Node{ID: "n3", Suffrage: protocol.Voter, State: &State{Role: "follower"}})}, true,
 			[]string{"n3 has never joined: no leader has reached it, so it lacks 10 committed entries."},

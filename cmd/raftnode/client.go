@@ -29,6 +29,7 @@ const urlVariable = envPrefix + "URL"
 // session holds the settings and the client of a command that sends requests to a cluster.
 type session struct {
 	urls    []string
+	named   bool // the user has given the urls
 	json    bool
 	args    []string
 	stdout  io.Writer
@@ -80,6 +81,7 @@ func (s *session) prepare(addresses, authorities, tokenFile string) (err error) 
 			return fmt.Errorf("--tls-ca: %w", err)
 		}
 	}
+	s.named = addresses != ""
 	s.urls, err = baseURLs(cmp.Or(addresses, localAddresses()), scheme)
 	s.connect = func(urls ...string) *httpclient.Client { return httpclient.New(urls, token, trust) }
 	s.client = s.connect(s.urls...)

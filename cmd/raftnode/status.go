@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"text/tabwriter"
@@ -84,7 +86,32 @@ func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	if len(good) == 0 {
 		return overview.Cluster{}, worst(errs)
 	}
-	return overview.Merge(good), nil
+	if !s.named {
+		return overview.Merge(withoutNeighbours(good)), nil
+	}
+	merged := overview.Merge(good)
+	merged.Problems = append(merged.Problems, s.refusals(errs)...)
+	return merged, nil
+}
+
+// withoutNeighbours leaves out the views of clusters that only share the default ports with the first, and have met no second cluster.
+func withoutNeighbours(views []overview.Cluster) []overview.Cluster {
+	hasMetSecond := func(n overview.Node) bool { return n.State != nil && n.SecondCluster != nil }
+	return slices.DeleteFunc(slices.Clone(views), func(v overview.Cluster) bool {
+		return v.ID != views[0].ID && !slices.ContainsFunc(v.Nodes, hasMetSecond)
+	})
+}
+
+// refusals returns a problem for each address that has answered with something other than a view. errs has the error of each address.
+func (s *session) refusals(errs []error) []string {
+	var problems []string
+	for i, err := range errs {
+		isSilent := httpclient.Unreachable(err) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+		if err != nil && !isSilent {
+			problems = append(problems, fmt.Sprintf("%s gave no status: %s.", s.urls[i], s.explain(err)))
+		}
+	}
+	return problems
 }
 
 // peerWait returns how long the node that gave a view waits for its peers. Older releases do not say it, and wait half a second.

@@ -48,6 +48,8 @@ func coverage(seen *observation) []check.Finding {
 		failed := slices.DeleteFunc(slices.Clone(samples), func(s observe.Sample) bool { return s.Err == "" })
 		if n.err != nil {
 			gap("%s did not answer at %s (%s): start it, or correct the address", n.name, n.url, cause(n.err.Error()))
+		} else if n.isStranger {
+			gap("%s at %s was not watched, because it belongs to a second cluster", n.name, n.url)
 		} else if len(failed) > 0 {
 			gap("%s did not answer %d of %s, first at %s (%s)",
 				n.name, len(failed), plural.Count(len(samples), "scrape"), seen.run.Offset(failed[0].Mono), cause(failed[0].Err))

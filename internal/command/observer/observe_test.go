@@ -166,7 +166,7 @@ func TestObserve_Verdicts(t *testing.T) {
 			func(c *fakeCluster) {
 				c.n3.directory, c.n3.won, c.n3.second = "old", 2, &overview.SecondCluster{Peers: []protocol.NodeID{"n2"}}
 			},
-			check.Unknown, `unknown +health +n3 has met a second cluster`,
+			check.Unknown, `unknown +nodes +n3 at .* was not watched.*\nunknown +health +n3 has met a second cluster`,
 		},
 		"node down":       {func(c *fakeCluster) { c.n3.down = true }, check.Unknown, `did not answer at http.*\n.*member n3`},
 		"all down":        {func(c *fakeCluster) { c.n1.down, c.n2.down, c.n3.down = true, true, true }, check.Unknown, `no answer`},

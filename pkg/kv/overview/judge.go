@@ -111,8 +111,11 @@ func (c *Cluster) problems(n Node, due protocol.Index) []string {
 	if n.State == nil {
 		return []string{fmt.Sprintf("%s does not answer: %s.", n.ID, n.Error)}
 	}
+	if c.Quorum && n.Suffrage == "" { // no leader owes it anything
+		return []string{fmt.Sprintf("%s is not a member: stop it, or add it with raftnode members --add.", n.ID)}
+	}
 	lacks := plural.Count(n.Lag, "committed entry")
-	neverJoined := c.Quorum && n.Suffrage != "" && n.LastIndex == 0 && n.ContactMS == nil && n.Leader == "" && n.AppliedIndex == 0
+	neverJoined := c.Quorum && n.LastIndex == 0 && n.ContactMS == nil && n.Leader == "" && n.AppliedIndex == 0
 	lags := n.Lag > maxLag || (n.Lag > 0 && n.AppliedIndex < due)
 	all := []string{
 		when(n.DiskHangsMS > 0, "The disk of %s has finished no write for %v.", n.ID, time.Duration(n.DiskHangsMS)*time.Millisecond),
@@ -121,7 +124,6 @@ func (c *Cluster) problems(n Node, due protocol.Index) []string {
 		when(c.Quorum && n.Leader == "" && !neverJoined, "%s knows no leader: it has just started, or the leader does not reach it.", n.ID),
 		when(c.Quorum && n.Leader != "" && n.Leader != c.Leader, "%s follows %s in term %d, and not the leader %s.", n.ID, n.Leader, n.Term, c.Leader),
 		when(lags && !neverJoined, "%s has not applied %s yet.", n.ID, lacks),
-		when(c.Quorum && n.Suffrage == "", "%s is not a member: stop it, or add it with raftnode members --add.", n.ID),
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }

@@ -35,6 +35,7 @@ func TestMerge_WorksOnlyAsOneClusterThatCommits(t *testing.T) {
 		"an older release":     {[]Cluster{older, view("n2", "d1", says("n1", "n1"), n2, n3)}, true, nil},
 		"a namesake beside it": {[]Cluster{older, namesake}, false, []string{"n2 at http://elsewhere belongs to another cluster"}},
 		"a removed node":       {[]Cluster{sound(n2, n3), view("n4", "d1", says("n4", "n1"), silent("n1"))}, true, []string{"n4 is not a member"}},
+		"a node to be added":   {[]Cluster{sound(n2, n3), view("n4", "d1", Node{ID: "n4", State: &State{}})}, true, []string{"n4 is not a member"}},
 		"one full follower":    {[]Cluster{sound(n2, full(n3))}, true, []string{"disk of n3"}},
 		"a full majority":      {[]Cluster{sound(full(n2), full(n3))}, false, []string{"Writes fail", "disk of n2", "disk of n3"}},
 		"a full leader":        {[]Cluster{view("n1", "d1", full(says("n1", "n1")), n2, n3)}, false, []string{"hangs on n1.", "disk of n1"}},

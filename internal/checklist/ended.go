@@ -43,8 +43,8 @@ func (e *endedRun) Named(message string) []check.Fault {
 	return findings.FaultsNamedBy(message, e.Dir, e.ran.Result.Faults)
 }
 
-// OutcomeOfKnown lets no known symptom stand in for the other checks: if one has a new doubt, or could not look, the fault is unjudged.
-func (e *endedRun) OutcomeOfKnown(first trial.Symptom) listed.Result {
+// ResultOfKnown lets no known symptom stand in for the other checks: if one has a new doubt, or could not look, the fault is unjudged.
+func (e *endedRun) ResultOfKnown(first trial.Symptom) listed.Result {
 	k, result := e.list.c.Findings, e.ran.Result
 	o := listed.Result{Standing: listed.Known, Text: first.Summary}
 	o.Sightings = trial.SightingsOf(slices.Concat(k.FailuresIn(result), k.DoubtsIn(result)))

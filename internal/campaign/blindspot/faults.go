@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/check"
 )
 
-// OfFaults returns the kinds and actions that the user has named, and that no item tries.
+// OfFaults returns the kinds and actions that the user has named, and that no fault tries.
 func OfFaults(named []string, items []listed.Fault) Set {
 	s := Set{}
 	for _, name := range named {

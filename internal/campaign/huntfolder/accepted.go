@@ -7,7 +7,7 @@ import (
 	"whitewater/internal/trial/known"
 )
 
-// SetAccepted replaces Manifest.Accepted and Proposes. If the entries change, the faults whose outcome may depend on it are tried again.
+// SetAccepted replaces Manifest.Accepted and Proposes. If the entries change, the faults whose result may depend on it are tried again.
 // The caller must have the lock.
 func (f *Folder) SetAccepted(accepted known.List, proposes bool) error {
 	if !slices.Equal(accepted, f.Manifest.Accepted) {
@@ -21,7 +21,7 @@ func (f *Folder) SetAccepted(accepted known.List, proposes bool) error {
 	})
 }
 
-// reopen forgets the outcomes in the checklist that may depend on which failures the user knows.
+// reopen forgets the results in the checklist that may depend on which failures the user knows.
 func (f *Folder) reopen() error {
 	list, err := f.Checklist()
 	if err != nil || list == nil {

@@ -73,7 +73,7 @@ func (c *Checklist) NotCovered(m Manifest) []blindspot.Spot {
 	return all.Spots()
 }
 
-// with returns the union of two lists, each of which may be nil. Of two outcomes of an item, the graver counts.
+// with returns the union of two lists, each of which may be nil. Of two results of a fault, the graver counts.
 func (c *Checklist) with(other *Checklist) *Checklist {
 	if c == nil || other == nil {
 		return cmp.Or(c, other)
@@ -165,7 +165,7 @@ func (c *Checklist) whyEmpty(m Manifest) string {
 	return "none fits the requests that were seen, if any, and the system file spares the services"
 }
 
-// withoutAttributed removes the warnings that an item of the list has.
+// withoutAttributed removes the warnings that a fault of the list has.
 func (c *Checklist) withoutAttributed(all []WarningGroup) []WarningGroup {
 	return slices.DeleteFunc(all, func(g WarningGroup) bool {
 		return c != nil && slices.ContainsFunc(c.Entries, func(e listed.Result) bool {

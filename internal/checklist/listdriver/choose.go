@@ -204,7 +204,7 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	return all[at : at+1]
 }
 
-// leaveOutSequels settles the items that begin with a fault that has failed by itself.
+// leaveOutSequels settles the faults that begin with one that has failed by itself.
 func (d *Driver) leaveOutSequels() {
 	for t := range d.openTasks() {
 		if t.entry.After == nil || t.isBusy() {

@@ -66,7 +66,7 @@ type try struct {
 
 	task   *task
 	judged *attempt.Judged // nil: it is no attempt, or has not ended
-	// isHandedOn means that its round no longer decides its outcome, because it has had a wrong result.
+	// isHandedOn means that its round no longer decides its result, because it has had a wrong result.
 	isHandedOn bool
 }
 
@@ -128,7 +128,7 @@ func (c *Copy) take(tasks []*task) []*try {
 	for _, t := range tasks {
 		t.state = running
 		c.tries++
-		one := &try{Fault: t.item(), task: t, Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
+		one := &try{Fault: t.fault(), task: t, Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
 		pick := t.pick()
 		one.Test = pick.Test
 		one.Nth = pick.Nth
@@ -148,7 +148,7 @@ func (c *Copy) takeSeveral(tasks []*task, terms Terms) []*try {
 	c.take(tasks)
 	for len(c.round)-from < quickSteps && c.round[len(c.round)-1].task.isQuick() {
 		last := c.round[len(c.round)-1].task
-		last.state = passedOn // on this copy, the next task of its item keeps the order
+		last.state = passedOn // on this copy, the next task of its fault keeps the order
 		next := c.following(tasksOf(c.round), terms)
 		last.state = running
 		if len(next) == 0 || !next[0].isQuick() {
@@ -251,7 +251,7 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 }
 
 func (c *Copy) addFollowUps(look Look) {
-	c.d.Add(listed.Under(c.template, survey.FollowUps(look.Source, c.d.items(), look.Faults))...)
+	c.d.Add(listed.Under(c.template, survey.FollowUps(look.Source, c.d.faults(), look.Faults))...)
 }
 
 // grow checks only the new steps, because that is slow for a long plan. They all have names, and refer to no earlier one.
@@ -289,7 +289,7 @@ func (c *Copy) readAttempts(look Look) {
 	}
 }
 
-// handOn takes an attempt with a wrong result. It waits if an earlier one of its item has one, so that each list confirms the same.
+// handOn takes an attempt with a wrong result. It waits if an earlier one of its fault has one, so that each list confirms the same.
 func (c *Copy) handOn(one *try, faults []check.Fault) {
 	t := one.task
 	one.isHandedOn = true

@@ -21,7 +21,7 @@ type Options struct {
 	HalveFor           time.Duration // for how long a round may still be halved once the time is over; 0: none is ever halved
 
 	IsKnown func(trial.Symptom) bool
-	// Suspected is told of each failure that is now confirmed or searched for, and Judged of each row whose faults all have their outcomes.
+	// Suspected is told of each failure that is now confirmed or searched for, and Judged of each row whose faults all have their results.
 	Suspected func(faults int, symptom string)
 	Judged    func(row []listed.Result)
 }
@@ -33,7 +33,7 @@ type Terms struct {
 	IsLate bool          // the time is over, so only suspects are tried
 }
 
-// Driver has the items of a list, and what has become of them. Neither it nor its copies are safe for concurrent use.
+// Driver has the faults of a list, and what has become of them. Neither it nor its copies are safe for concurrent use.
 type Driver struct {
 	o       Options
 	order   Order
@@ -56,7 +56,7 @@ func New(o Options, earlier []listed.Result) *Driver {
 	return d
 }
 
-// Add adds the items that are new.
+// Add adds the faults that are new.
 func (d *Driver) Add(items ...listed.Fault) {
 	isListed := map[string]bool{}
 	for _, e := range d.entries {
@@ -67,12 +67,12 @@ func (d *Driver) Add(items ...listed.Fault) {
 			d.entries = append(d.entries, recall(listed.Result{Fault: i}))
 		}
 	}
-	d.order = NewOrder(d.o.Drawer.System, d.items())
+	d.order = NewOrder(d.o.Drawer.System, d.faults())
 	d.urgent = slices.SortedStableFunc(slices.Values(d.entries), func(x, y *entry) int { return d.order.Compare(x.Fault, y.Fault) })
 	d.update()
 }
 
-func (d *Driver) items() (all []listed.Fault) {
+func (d *Driver) faults() (all []listed.Fault) {
 	for _, e := range d.entries {
 		all = append(all, e.Fault)
 	}
@@ -91,10 +91,10 @@ func (d *Driver) Entries() (all []listed.Result) {
 	return all
 }
 
-// IsDone reports whether each item has its outcome.
+// IsDone reports whether each fault has its result.
 func (d *Driver) IsDone() bool { return !slices.ContainsFunc(d.entries, (*entry).isOpen) }
 
-// GiveUp leaves the open items of a kind unjudged.
+// GiveUp leaves the open faults of a kind unjudged.
 func (d *Driver) GiveUp(kind listed.Kind, why string) {
 	for t := range d.openTasks() {
 		if t.entry.Kind == kind {
@@ -104,7 +104,7 @@ func (d *Driver) GiveUp(kind listed.Kind, why string) {
 	d.update()
 }
 
-// update gives the items their outcomes as far as their tasks have them, and reports the rows that this completes.
+// update gives the faults their results as far as their tasks have them, and reports the rows that this completes.
 func (d *Driver) update() {
 	d.leaveOutSequels()
 	for _, e := range d.entries {
@@ -162,7 +162,7 @@ func (d *Driver) Close() error {
 	d.update()
 	for _, e := range d.entries {
 		e.wasTried = false
-		o := e.outcomeSoFar()
+		o := e.resultSoFar()
 		countsAsItIs := d.o.MayStayOpen && o.Standing != listed.Untried // a hunt passes without the other sites
 		if e.isOpen() && (o.IsPartial || o.InDoubt || countsAsItIs) {
 			e.set(o)

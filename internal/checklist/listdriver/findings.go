@@ -36,7 +36,7 @@ func tracedTo(one *try, s trial.Symptom) trial.Symptom {
 	return s
 }
 
-// isFindingOf reports whether an outcome is the failure of a traced symptom. Those of earlier releases have no origin.
+// isFindingOf reports whether a result is the failure of a traced symptom. Those of earlier releases have no origin.
 func isFindingOf(o listed.Result, s trial.Symptom) bool {
 	return o.Standing == listed.Failed && o.Origin.IsKnown() && trial.SameFailure(s, trial.Identity{Origin: o.Origin})
 }
@@ -113,7 +113,7 @@ func (d *Driver) join(found listed.Result) {
 func (r *round) confirm() error {
 	d, one := r.d, r.round[0]
 	t := one.task
-	if !t.isOpen() { // another attempt has settled its item meanwhile
+	if !t.isOpen() { // another attempt has settled its fault meanwhile
 		return r.run.Discard()
 	}
 	symptoms := r.run.Symptoms(r.Result)
@@ -150,7 +150,7 @@ func (r *round) confirm() error {
 
 // confirmKnown leaves out no similar fault: nobody is going to fix this bug and run the list again, so a new bug there would stay hidden.
 func (r *round) confirmKnown(one *try, first trial.Symptom) error {
-	o := r.run.OutcomeOfKnown(first)
+	o := r.run.ResultOfKnown(first)
 	switch {
 	case o.Standing == listed.Known:
 		one.task.settle(o)
@@ -164,7 +164,7 @@ func (r *round) confirmKnown(one *try, first trial.Symptom) error {
 	return errors.Join(r.keep(one, o), r.run.Discard())
 }
 
-// asMade returns an item of two faults as its first, if the second has not hit.
+// asMade returns a fault of two steps as its first, if the second has not hit.
 func (r *round) asMade(one *try) listed.Fault {
 	i := one.Fault
 	if i.After != nil && !slices.ContainsFunc(r.Faults, one.IsMadeBy) {
@@ -177,7 +177,7 @@ func (r *round) asMade(one *try) listed.Fault {
 // leaveOutLike settles the tasks that leave a request as a try does whose damage has shown late. Each would cost another search.
 func (d *Driver) leaveOutLike(one *try, cause string) {
 	for t := range d.openTasks() {
-		isAlike := t.entry != one.task.entry && t.Site.Call == one.Site.Call && t.item().Repeats(one.Fault)
+		isAlike := t.entry != one.task.entry && t.Site.Call == one.Site.Call && t.fault().Repeats(one.Fault)
 		if isAlike && !t.isBusy() && t.wrong == nil {
 			t.leaveOut(one.Name(), cause)
 		}

@@ -8,13 +8,13 @@ import (
 	"whitewater/internal/system"
 )
 
-// Order knows in which order the items of a system are tried, and which can share a round.
+// Order knows in which order the faults of a system are tried, and which can share a round.
 type Order struct {
 	sys     *system.System
 	callers map[string][]string // of each service
 }
 
-// NewOrder learns from some items which service calls which.
+// NewOrder learns from some faults which service calls which.
 func NewOrder(sys *system.System, items []listed.Fault) Order {
 	o := Order{sys, map[string][]string{}}
 	for _, i := range items {
@@ -25,7 +25,7 @@ func NewOrder(sys *system.System, items []listed.Fault) Order {
 	return o
 }
 
-// Compare puts the more urgent item first. A service is restarted before those that it calls, so that both fit into one round.
+// Compare puts the more urgent fault first. A service is restarted before those that it calls, so that both fit into one round.
 func (o Order) Compare(x, y listed.Fault) int {
 	return cmp.Or(
 		cmp.Compare(o.priority(x), o.priority(y)), cmp.Compare(o.depth(x.Service, nil), o.depth(y.Service, nil)), cmp.Compare(x.Service, y.Service),
@@ -57,7 +57,7 @@ func (o Order) depth(service string, path []string) (depth int) {
 	return depth
 }
 
-// MayFollow reports whether an item can come after another in one round. A restart would mend what the other has broken in a process.
+// MayFollow reports whether a fault can come after another in one round. A restart would mend what the other has broken in a process.
 func (o Order) MayFollow(earlier, later listed.Fault) bool {
 	switch {
 	case o.classOf(earlier) != o.classOf(later), later.Kind == listed.Migration:
@@ -72,7 +72,7 @@ func (o Order) MayFollow(earlier, later listed.Fault) bool {
 	return !slices.Contains(o.callers[earlier.Service], later.Service)
 }
 
-// classOf keeps the items apart that need an instrument, or that would excuse the others.
+// classOf keeps the faults apart that need an instrument, or that would excuse the others.
 func (o Order) classOf(i listed.Fault) listed.Kind {
 	if i.EndsRun() || (i.Kind == listed.Dead && !o.sys.PromisesTime()) {
 		return i.Kind

@@ -18,7 +18,7 @@ import (
 	"whitewater/internal/trial"
 )
 
-// longestText limits that of an outcome.
+// longestText limits that of a result.
 const longestText = 400
 
 // Ended is a run that is over. Its caller has its folder, and the records of all runs.
@@ -27,9 +27,9 @@ type Ended interface {
 	Symptoms(runfolder.Result) []trial.Symptom
 	// Named returns the faults that have hit a request with an identifier of a message, the likeliest first.
 	Named(message string) []check.Fault
-	// OutcomeOfKnown returns that of the run's only fault if the user knows all its symptoms.
-	OutcomeOfKnown(first trial.Symptom) listed.Result
-	// KeepFor keeps a copy of the run and a scenario for an item, and adds their paths to its outcome.
+	// ResultOfKnown returns that of the run's only fault if the user knows all its symptoms.
+	ResultOfKnown(first trial.Symptom) listed.Result
+	// KeepFor keeps a copy of the run and a scenario for a fault, and adds their paths to its result.
 	KeepFor(listed.Fault, *plan.Plan, listed.Result) (listed.Result, error)
 	// BeginSearch returns from when the time for the search counts. "isOnly" says that no other failure is searched for.
 	BeginSearch(isOnly bool) time.Time
@@ -122,7 +122,7 @@ func (c *Copy) End(run Ended, look Look, timing Timing) error {
 	r.timing = timing
 	err := errors.Join(r.conclude(), d.closeSearches(false))
 	c.addFollowUps(look)
-	return errors.Join(err, d.closeSearches(false)) // a failed item ends its other tasks
+	return errors.Join(err, d.closeSearches(false)) // a failed fault ends its other tasks
 }
 
 func (r *round) conclude() error {

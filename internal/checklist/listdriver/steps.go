@@ -204,7 +204,7 @@ func (w *writer) requests() stage.Action {
 
 func (w *writer) request(a request.Aim) fault.Request {
 	r := fault.RequestAt(a)
-	r.Narrow = strings.Contains(r.Name, request.Value) // a name with a fixed word there has its own items
+	r.Narrow = strings.Contains(r.Name, request.Value) // a name with a fixed word there has its own faults
 	if !a.FirstStart && w.Kind != listed.LongPause {
 		r.For = yamlfile.Duration(w.lengthOf(a).Round(time.Millisecond))
 	}
@@ -223,7 +223,7 @@ func (w *writer) lengthOf(a request.Aim) time.Duration {
 	return usual
 }
 
-// Cost estimates how long one try of an item takes.
+// Cost estimates how long one try of a fault takes.
 func (t Timing) Cost(i listed.Fault) time.Duration {
 	cost := 400*time.Millisecond + t.Suite
 	switch {

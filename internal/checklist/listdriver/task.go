@@ -21,12 +21,12 @@ const (
 	mostSlowOccurrences = 3
 )
 
-// entry is an item with its tasks.
+// entry is a fault with its tasks.
 type entry struct {
 	listed.Result
 	tasks    []*task
 	wasTried bool
-	partial  listed.Result // of an earlier call; it stands until the item has another
+	partial  listed.Result // of an earlier call; it stands until the fault has another
 }
 
 // state is how far a task has got in a round.
@@ -35,18 +35,18 @@ type state int
 const (
 	inNoRound state = iota
 	running         // its steps have not ended
-	passedOn        // the next task of its item may follow, but no record shows its fault
+	passedOn        // the next task of its fault may follow, but no record shows this one
 	made            // it only waits for its checkpoint
 )
 
-// task is an item at one occurrence of one site. An item that is no attempt has a single task.
+// task is a fault at one occurrence of one site. A fault that is no attempt has a single task.
 type task struct {
 	entry *entry
 	listed.Attempt
 	isRepeat   bool // of a fault that was masked
 	hasRepeats bool
 	needsSuite bool // its single test has not served
-	outcome    listed.Result
+	result     listed.Result
 	tries      int // that have not made or not judged it
 	state      state
 	isDoubted  bool           // its wrong result keeps a hunt from passing, even if nothing confirms it
@@ -85,7 +85,7 @@ func recall(stored listed.Result) *entry {
 		at := slices.IndexFunc(stored.Attempts, func(a listed.Attempt) bool { return a.Site == t.Site && a.Nth == t.Nth })
 		if at >= 0 && (stored.Attempts[at].Standing == listed.Survived || stored.Attempts[at].Standing == listed.NotApplicable) {
 			t.Attempt = stored.Attempts[at]
-			t.outcome.Standing = t.Standing
+			t.result.Standing = t.Standing
 			t.addRepeats()
 		}
 	}
@@ -123,7 +123,7 @@ func (e *entry) stored() listed.Result {
 	return stored
 }
 
-// conclude gives the item the gravest outcome of its tasks, once one has failed or all are judged. It reports whether it has.
+// conclude gives the fault the gravest result of its tasks, once one has failed or all are judged. It reports whether it has.
 func (e *entry) conclude() bool {
 	order := []listed.Standing{
 		listed.NotApplicable, listed.Survived, listed.Warned, listed.Known, listed.Unjudged, listed.LeftOut, listed.Untried,
@@ -132,7 +132,7 @@ func (e *entry) conclude() bool {
 	gravest := slices.MaxFunc(e.tasks, func(x, y *task) int {
 		return cmp.Compare(slices.Index(order, x.Standing), slices.Index(order, y.Standing))
 	})
-	if at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.outcome.InDoubt }); at >= 0 && gravest.Standing == listed.Unjudged {
+	if at := slices.IndexFunc(e.tasks, func(t *task) bool { return t.result.InDoubt }); at >= 0 && gravest.Standing == listed.Unjudged {
 		gravest = e.tasks[at]
 	}
 	if gravest.Standing == listed.Untried {
@@ -141,19 +141,19 @@ func (e *entry) conclude() bool {
 	if len(e.Sites) > 1 {
 		e.Fault = e.At(gravest.Site)
 	}
-	e.set(gravest.outcome)
+	e.set(gravest.result)
 	e.Sightings = nil
 	for _, t := range e.tasks {
-		e.Sightings = append(e.Sightings, t.outcome.Sightings...)
+		e.Sightings = append(e.Sightings, t.result.Sightings...)
 	}
 	return true
 }
 
-// outcomeSoFar returns the gravest doubt or warning of an item that is still open; an empty outcome if it has none.
-func (e *entry) outcomeSoFar() listed.Result {
+// resultSoFar returns the gravest doubt or warning of a fault that is still open; an empty result if it has none.
+func (e *entry) resultSoFar() listed.Result {
 	all := []listed.Result{e.partial}
 	for _, t := range e.tasks {
-		all = append(all, t.outcome)
+		all = append(all, t.result)
 	}
 	for _, counts := range []func(listed.Result) bool{
 		func(o listed.Result) bool { return o.InDoubt },
@@ -167,7 +167,7 @@ func (e *entry) outcomeSoFar() listed.Result {
 	return listed.Result{}
 }
 
-// openTasks visits those that lack an outcome, the most urgent first.
+// openTasks visits those that lack a result, the most urgent first.
 func (d *Driver) openTasks() iter.Seq[*task] {
 	return func(yield func(*task) bool) {
 		for _, e := range d.urgent {
@@ -180,7 +180,7 @@ func (d *Driver) openTasks() iter.Seq[*task] {
 	}
 }
 
-func (t *task) item() listed.Fault { return t.entry.At(t.Site) }
+func (t *task) fault() listed.Fault { return t.entry.At(t.Site) }
 
 // pick returns where the task is made.
 func (t *task) pick() listed.Pick {
@@ -259,7 +259,7 @@ func (t *task) dropRepeats() {
 	})
 }
 
-// holdsBack reports whether the other tasks of its item wait for this one. In a fixed order, each list shows a bug at the same occurrence.
+// holdsBack reports whether the other tasks of its fault wait for this one. In a fixed order, each list shows a bug at the same occurrence.
 func (t *task) holdsBack() bool {
 	return t.isOpen() && (t.wrong != nil || t.state == running)
 }
@@ -280,12 +280,12 @@ func (t *task) release() { t.state = inNoRound }
 
 func (t *task) settle(o listed.Result) {
 	t.release()
-	t.outcome = o
+	t.result = o
 	t.Standing = o.Standing
 	t.wrong = nil
 }
 
-// retry is release for a task that a round has not made or not judged. After some tries, it gets an outcome instead.
+// retry is release for a task that a round has not made or not judged. After some tries, it gets a result instead.
 func (t *task) retry(last listed.Result) {
 	t.release()
 	t.tries++

@@ -150,12 +150,12 @@ func (r *round) warn(one *try, text string) error {
 	return r.keep(one, o)
 }
 
-// keep settles a try, and keeps its run with a scenario that has only its fault. An item needs that only once.
+// keep settles a try, and keeps its run with a scenario that has only its fault. Each fault needs that only once.
 func (r *round) keep(one *try, o listed.Result) error {
 	t := one.task
 	for _, other := range t.entry.tasks {
-		if !t.entry.isOpen() || (other.Standing == o.Standing && other.outcome.Folder != "") {
-			t.settle(other.outcome)
+		if !t.entry.isOpen() || (other.Standing == o.Standing && other.result.Folder != "") {
+			t.settle(other.result)
 			return nil
 		}
 	}

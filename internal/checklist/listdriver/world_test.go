@@ -220,7 +220,7 @@ func (r *run) Named(string) []check.Fault { return nil }
 
 func (r *run) BeginSearch(bool) time.Time { return time.Now() }
 
-func (r *run) OutcomeOfKnown(trial.Symptom) listed.Result {
+func (r *run) ResultOfKnown(trial.Symptom) listed.Result {
 	return listed.Result{Standing: listed.Known}
 }
 

@@ -9,7 +9,7 @@ import (
 	"whitewater/internal/network/request"
 )
 
-// FollowUps returns an item for each effect that a run has made only as its caller's answer to one of some faults.
+// FollowUps returns a fault for each effect that a run has made only as its caller's answer to an earlier one.
 func FollowUps(s Source, earlier []listed.Fault, faults []check.Fault) []listed.Fault {
 	const manyWords = 3 // one or two may well be the caller's answers, such as "refund"
 	l := newLister(s)

@@ -39,7 +39,7 @@ type Source struct {
 	WithForgotten bool
 }
 
-// lister collects the items of a source.
+// lister collects the faults of a source.
 type lister struct {
 	Source
 	sys      *system.System
@@ -129,7 +129,7 @@ func (l *lister) recurs(one route, times int) bool {
 	return times >= leastSeen && l.Survey.routes[one].last >= l.Since
 }
 
-// add adds an item at a request if that fault is possible and fair. It reports whether it has.
+// add adds a fault at a request if that is possible and fair. It reports whether it has.
 func (l *lister) add(i listed.Fault) bool {
 	plain := i.Aim
 	plain.Times = 0
@@ -235,7 +235,7 @@ func (l *lister) addEffect(one route, u *usage) {
 	l.addVariants(one, u)
 }
 
-// addBreaks adds the faults that each site of an effect gets. "row" has what their items share.
+// addBreaks adds the faults that each site of an effect gets. "row" has what they share.
 func (l *lister) addBreaks(one route, row listed.Fault) {
 	l.add(with(row, listed.NotDone, "not done", one.aim(request.Lose)))
 	l.add(with(row, listed.NotDone, "closed", one.aim(request.Close)))
@@ -280,7 +280,7 @@ func (l *lister) addDecision(one route, u *usage) {
 	}
 }
 
-// addFirst adds an item of a link at the first of some routes that allows it.
+// addFirst adds a fault of a link at the first of some routes that allows it.
 func (l *lister) addFirst(routes []route, i listed.Fault) {
 	i.Subject = listed.OfConnections
 	for _, one := range routes {

@@ -13,7 +13,7 @@ import (
 // MostOccurrences is at how many occurrences of a site a masked fault is made.
 const MostOccurrences = 16
 
-// picksOf returns those of each site; nil if the item meets the whole suite. A power loss does, so that it can lose any kind of write.
+// picksOf returns those of each site; nil if the fault meets the whole suite. A power loss does, so that it can lose any kind of write.
 func (r *Reach) picksOf(i listed.Fault) (all [][]listed.Pick) {
 	switch {
 	case r == nil, !i.IsAttempt(), i.Kind == listed.Power:
@@ -34,7 +34,7 @@ func (r *Reach) picksOf(i listed.Fault) (all [][]listed.Pick) {
 	return all
 }
 
-// busiestAt picks the test with the most kinds of requests at the service or the link of an item.
+// busiestAt picks the test with the most kinds of requests at the service or the link of a fault.
 func (r *Reach) busiestAt(i listed.Fault) [][]listed.Pick {
 	kinds := make([]int, len(r.tests))
 	for one, u := range r.survey.routes {
@@ -154,7 +154,7 @@ func (r *Reach) occurrences(site listed.Site, times []int) (all []placed, shared
 	return all, shared
 }
 
-// withPicks gives the items their tests. A site then has the occurrences of these, which may differ from those of the whole suite.
+// withPicks gives the faults their tests. A site then has the occurrences of these, which may differ from those of the whole suite.
 func (r *Reach) withPicks(items []listed.Fault) []listed.Fault {
 	for n, i := range items {
 		items[n].Picks = r.picksOf(i)

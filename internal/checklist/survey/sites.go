@@ -136,7 +136,7 @@ func (l *lister) sitesAt(a request.Aim, writes request.Names) (sites []listed.Si
 	return sites
 }
 
-// sitesOf returns none for an item that is no attempt.
+// sitesOf returns none for a fault that is no attempt.
 func (l *lister) sitesOf(i listed.Fault) []listed.Site {
 	switch {
 	case len(l.Survey.runs) == 0, i.Kind.Is(listed.Migration, listed.StartAlone, listed.LongPause):

@@ -293,7 +293,7 @@ func (s *Survey) noteEffect(one route, u *usage, r request.Record, writes []rout
 // End says that no request follows.
 func (s *Survey) End() { clear(s.sessions) }
 
-// CameSince reports whether the request of an item was made since a moment.
+// CameSince reports whether the request of a fault was made since a moment.
 func (s *Survey) CameSince(i listed.Fault, when int64) bool {
 	u := s.routes[routeOf(i.Aim)]
 	return u != nil && u.last >= when

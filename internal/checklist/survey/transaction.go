@@ -62,7 +62,7 @@ func (l *lister) writeInside(t *transaction) (write route, isOwn bool) {
 	return t.writes[0], false
 }
 
-// addDeadlocks aborts each write of a transaction, because each has its own error handling. With a suite, the sites of one item do that.
+// addDeadlocks aborts each write of a transaction, because each has its own error handling. With a suite, the sites of one fault do that.
 // Without one, a fault cannot choose its transaction. So it hits as many requests as there are transactions with that write.
 func (l *lister) addDeadlocks(routes []route) {
 	if l.Survey.HasSites() {

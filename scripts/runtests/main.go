@@ -49,6 +49,7 @@ func runTests(flags, packages []string) error {
 		return nil
 	}
 	results := newTally(os.Stdout)
+	results.needsNoPass = p.changes != nil && slices.Contains(flags, "-race")
 	for _, s := range suites {
 		began := time.Now()
 		if err := s.run(flags, results); err != nil {

@@ -43,6 +43,7 @@ type tally struct {
 	busy    busyCount
 
 	passedPackages map[string]bool
+	needsNoPass    bool // the packages were chosen by a change, so they may have no quick test
 }
 
 func newTally(out io.Writer) *tally {
@@ -117,7 +118,7 @@ func (t *tally) summarize() bool {
 		fmt.Fprintln(t.out, "FAIL", failure)
 	}
 	fmt.Fprintf(t.out, "tests: %d passed, %d failed, %d skipped\n", count[passed], len(failures), count[skipped])
-	return len(failures) == 0 && count[passed] > 0
+	return len(failures) == 0 && (count[passed] > 0 || t.needsNoPass)
 }
 
 // list prints counts under a title, the largest first.

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -32,8 +33,14 @@ func runSteps(checked string) error {
 	cmd := exec.Command("scripts/steps", due...)
 	cmd.Stdout = os.Stdout
 	cmd.Stderr = os.Stderr
-	cmd.Env = append(os.Environ(), passedVariable+"="+file, "MAKEFLAGS=", since+"=", "ZOO_EVERY=") // a smaller step must not count as the whole
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), narrowsStep), passedVariable+"="+file)
 	return cmd.Run()
+}
+
+// narrowsStep takes an entry of the environment. A smaller step must not count as the whole.
+func narrowsStep(entry string) bool {
+	name, _, _ := strings.Cut(entry, "=")
+	return slices.Contains([]string{"MAKEFLAGS", since, "ZOO_EVERY", "SHORT", "PACKAGES", "SEEDS", "NEWEST", "OLDER"}, name)
 }
 
 func (p planner) steps(checked string) (due, left []string) {

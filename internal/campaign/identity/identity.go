@@ -59,26 +59,6 @@ func Of(systemFile []byte, here string, lookUp func(program string) (string, err
 	return f.files, nil
 }
 
-// OfDescription returns the digests of some system files, compose files or their folders, and of the files that these name, as in
-// "include" or "env_file".
-func OfDescription(paths ...string) (digests []string) {
-	for i := 0; i < len(paths) && i < maxEntries; i++ {
-		path := paths[i]
-		named, _ := filepath.Glob(filepath.Join(path, "*compose*.y*ml")) // a file has none
-		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
-			digest, head, _ := read(path) // the harness has read it, or does not need it
-			digests = append(digests, digest)
-			if ext := filepath.Ext(path); ext == ".yaml" || ext == ".yml" {
-				for _, word := range append(pathWord.FindAllString(string(head), -1), ".env") {
-					named = append(named, filepath.Join(filepath.Dir(path), word))
-				}
-			}
-		}
-		paths = append(paths, slices.DeleteFunc(named, func(other string) bool { return !exists(other) || slices.Contains(paths, other) })...)
-	}
-	return digests
-}
-
 // OfTests returns the files in a folder of test commands and below it, as tests/NAME. Commands write into their working folder, so data
 // files count here, too.
 func OfTests(dir string) map[string]File { return OfMount("tests", dir) }

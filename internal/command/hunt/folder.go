@@ -84,8 +84,12 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 }
 
 // source returns [huntfolder.Manifest.Source]. Folders store it, so it must depend on nothing that the harness derives.
+// It is "" if some of the user's files may be missing from it.
 func (f *Command) source(sys *system.System, name string) string {
-	files := identity.OfDescription(slices.Concat(f.Flags.Args(), f.Files, f.EnvFiles)...)
+	files, isWhole := identity.OfDescription(slices.Concat(f.Flags.Args(), f.Files, f.EnvFiles)...)
+	if !isWhole || sys.Environment[identity.FileVariable] != "" {
+		return ""
+	}
 	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q", name, f.Choices.Flags(), sys.Environment, files)))
 }
 

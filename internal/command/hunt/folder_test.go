@@ -80,6 +80,36 @@ func TestOpenFolder_KnowsAHuntByItsFilesAndFlags(t *testing.T) {
 	}
 }
 
+func TestOpenFolder_RefusesAChangedFileThatOnlyTheLoaderFinds(t *testing.T) {
+	const before, after = "services: {db: {image: a, command: one}}", "services: {db: {image: a, command: two}}"
+	for name, c := range map[string]struct {
+		files   map[string]string
+		changed string
+	}{
+		"a variable":     {map[string]string{"compose.yaml": "include: ['${PART}.yaml']", ".env": "PART=db"}, "db.yaml"},
+		"a space":        {map[string]string{"compose.yaml": "include: ['my db.yaml']"}, "my db.yaml"},
+		"COMPOSE_FILE":   {map[string]string{"compose.yaml": before, ".env": "COMPOSE_FILE=db.yaml"}, "db.yaml"},
+		"a folder above": {nil, "../compose.yaml"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			writeFiles(t, c.files)
+			writeFiles(t, map[string]string{c.changed: before})
+			begun, err := openIn(t, "true", func(*system.System) {})
+			if err == nil {
+				err = begun.Update(func(m *huntfolder.Manifest) { m.Harness = "an earlier one" })
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			writeFiles(t, map[string]string{c.changed: after})
+			if _, err = openIn(t, "true", func(*system.System) {}); err == nil || !strings.Contains(err.Error(), "has another hunt") {
+				t.Errorf("the folder opens with %v", err)
+			}
+		})
+	}
+}
+
 func TestSource_StaysAsFoldersHaveIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFiles(t, map[string]string{"compose.yaml": "services: {api: {image: a}}"})

@@ -2,21 +2,21 @@
 //
 // A [listed.Fault] is what is to be tried, and a [listed.Result] what came of it. This is the way of "api → pay: POST /charges: reply lost":
 //
-//	run.go                 starts the system without faults
-//	survey/survey.go       sees that POST /charges is an effect of api
-//	survey/list.go         lists the fault; survey/sites.go adds the calls in which it is tried, and survey/picks.go their tests
-//	draft.go               joins the surveys of all templates
-//	list.go                hands this shard's faults to the driver, and saves their results
-//	listdriver/task.go     makes a task of each site
-//	listdriver/choose.go   picks a task for a running copy of the system, in the order of listdriver/order.go
-//	listdriver/steps.go    writes its step, which listdriver/copy.go adds to the plan, and run.go gives to the runner
-//	attempts/attempts.go   of package runner, lets the suite meet the fault
-//	attempt/verdict.go     of package evidence, decides what the tests have made of it
-//	look.go                reads that from the run's folder
-//	listdriver/round.go    concludes the round at its checkpoint: the task has survived, is tried again, or is a suspect
-//	listdriver/halving.go  searches a round that has gone wrong; listdriver/warnings.go gives each warning its fault
-//	listdriver/findings.go confirms a suspect alone on a new system
-//	ended.go               passes its failure to package findings
-//	listdriver/task.go     makes the gravest result of the tasks that of the fault
-//	huntpage/checklist.go  gives that result its mark
+//	run.go                            starts the system without faults
+//	survey/survey.go                  sees that POST /charges is an effect of api
+//	survey/list.go                    lists the fault; survey/sites.go adds its calls, and survey/picks.go their tests
+//	draft.go                          joins the surveys of all templates
+//	list.go                           hands this shard's faults to the driver, and saves their results
+//	listdriver/task.go                makes a task of each site
+//	listdriver/choose.go              picks a task for a running copy of the system, in the order of listdriver/order.go
+//	listdriver/steps.go               writes its step, which listdriver/copy.go adds to the plan, and run.go gives to the runner
+//	../runner/attempts/attempts.go    lets the suite meet the fault
+//	../evidence/attempt/verdict.go    decides what the tests have made of it
+//	look.go                           reads that from the run's folder
+//	listdriver/round.go               concludes the round at its checkpoint: the task has survived, is tried again, or is a suspect
+//	listdriver/halving.go             searches a round that has gone wrong; listdriver/warnings.go gives each warning its fault
+//	listdriver/findings.go            confirms a suspect alone on a new system
+//	ended.go                          passes its failure to ../campaign/findings
+//	listdriver/task.go                makes the gravest result of the tasks that of the fault
+//	../campaign/huntpage/checklist.go gives that result its mark
 package checklist

@@ -44,6 +44,7 @@ func runnable(doctor string) map[string][]need {
 		"docs/guides/ci.md":               {machines, disks, redisImage, compose},
 		"docs/guides/client.md":           {python, redis, disks},
 		"docs/guides/clock-faults.md":     {redis, tracer},
+		"docs/guides/cluster-test.md":     nil,
 		"docs/guides/compose.md":          {machines, disks, redisImage},
 		"docs/guides/console.md":          {stopCluster},
 		"docs/guides/database.md":         {python, etcd, machines, disks},

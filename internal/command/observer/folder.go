@@ -63,7 +63,6 @@ func resultOf(seen *observation, findings []check.Finding, folder string) runfol
 // writeFolder writes the page, result.json and junit.xml, and returns the path of the page.
 func writeFolder(seen *observation, result runfolder.Result) (string, error) {
 	run := view.Observed(result, seen.run.Samples)
-	run.Refused = seen.writes.failed
 	write := func(name string, content func(io.Writer) error) error {
 		return launch.WriteFile(filepath.Join(result.Folder, name), content)
 	}

@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
+	"whitewater/internal/evidence/churn"
 	"whitewater/internal/evidence/observe"
 )
 
@@ -93,7 +94,12 @@ func leadership(seen *observation) check.Finding {
 	if leader == "" {
 		return finding("leader", check.Unknown, "no leader was seen with a majority at the end; %v", seen.churn)
 	}
-	return finding("leader", check.Pass, "a majority follows %s at the end; %v", leader, seen.churn)
+	elections := churn.Churn{LeaderChanges: seen.churn.LeaderChanges, WithoutWinner: seen.churn.WithoutWinner}
+	f := finding("leader", check.Pass, "a majority follows %s at the end; %v", leader, elections)
+	if seen.churn.Leaderless > 0 {
+		f.Notes = []string{"the cluster was up to " + seen.churn.LeaderlessText() + " without a leader"}
+	}
+	return f
 }
 
 // heartbeats corrects the finding for a cluster of one node. Without events, the check assumes that each node has peers.

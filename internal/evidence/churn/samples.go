@@ -8,15 +8,18 @@ import (
 	"whitewater/internal/evidence/observe"
 )
 
-// frozenAfter is how long a node may take to answer before it counts as frozen. The console and make watch wait as long.
+// frozenAfter is how long a node may take to answer before it counts as frozen. The console waits as long.
 const frozenAfter = time.Second
+
+// FindsNodeGone reports whether a node was down or frozen when a scrape began.
+func FindsNodeGone(s observe.Sample) bool { return s.Err != "" || s.ScrapeDuration > frozenAfter }
 
 // OfSamples measures a cluster that was running before, by the samples of its nodes. Those before "from" tell in which state it began.
 func OfSamples(byNode map[string][]observe.Sample, from, to int64) (*Churn, []Reign) {
 	var all []Sighting
 	for node, samples := range byNode {
 		for _, s := range samples {
-			if s.Err != "" || s.ScrapeDuration > frozenAfter {
+			if FindsNodeGone(s) {
 				all = append(all, Sighting{At: s.Mono, Node: node})
 			}
 			if s.Err == "" {

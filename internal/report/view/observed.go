@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"whitewater/internal/evidence/churn"
 	"whitewater/internal/evidence/observe"
 	"whitewater/internal/runfolder"
 )
@@ -43,17 +44,18 @@ func Observed(result runfolder.Result, byNode map[string][]observe.Sample) *Run 
 }
 
 func (b *laneBuilder) sample(s observe.Sample) {
-	commit := Point{b.since(s.End()), int64(s.Series["raft_commit_index"])}
-	applied := Point{commit.At, int64(s.Series["raft_applied_index"])}
-	role := observe.State(s.Series, "raft_role", "role")
-	if s.Err != "" {
-		commit = Point{b.since(s.Mono), -1}
-		applied = commit
-		role = Down
+	add := func(mono int64, role string, commit, applied float64) {
+		at := b.since(mono)
+		b.become(at, role, uint64(s.Series["raft_term"]))
+		b.node.Commit = b.point(b.node.Commit, Point{at, int64(commit)})
+		b.node.Applied = b.point(b.node.Applied, Point{at, int64(applied)})
 	}
-	b.become(commit.At, role, uint64(s.Series["raft_term"]))
-	b.node.Commit = b.point(b.node.Commit, commit)
-	b.node.Applied = b.point(b.node.Applied, applied)
+	if churn.FindsNodeGone(s) {
+		add(s.Mono, Down, -1, -1)
+	}
+	if s.Err == "" {
+		add(s.End(), observe.State(s.Series, "raft_role", "role"), s.Series["raft_commit_index"], s.Series["raft_applied_index"])
+	}
 }
 
 func (r *reader) observedMoments() []Moment {

@@ -55,6 +55,9 @@ func sightingsOf(node string, events *check.Events, ends []processEnd) []churn.S
 		case observe.EventWipe: // the harness writes it, long after the process has ended
 			continue
 		}
+		if now.Leads && e.Event != observe.EventRole {
+			now.Term = before.Term // a leader writes a higher term just before it steps down, and has not won that one
+		}
 		if now.Leads != before.Leads || now.Term != before.Term || now.Won != 0 {
 			seen = append(seen, now)
 		}

@@ -45,3 +45,17 @@ func TestMeasureChurn_KnowsWhenALeaderWasGone(t *testing.T) {
 		}
 	}
 }
+
+func TestMeasureChurn_LetsNoLeaderWinTheTermThatDeposesIt(t *testing.T) {
+	events := []observe.Event{
+		{Event: observe.EventRole, Mono: 5, Term: 1, Role: "leader"},
+		{Event: observe.EventLeader, Mono: 20, Term: 2}, // a node forgets its leader just before it changes its role
+		{Event: observe.EventRole, Mono: 21, Term: 2, Role: "follower"},
+		{Event: observe.EventRole, Mono: 30, Term: 3, Role: "leader"},
+	}
+	got, reigns := measureChurn(&check.Run{Nodes: []string{"n1"}, Events: map[string][]observe.Event{"n1": events}}, runfolder.Course{State: runfolder.State{End: 100}})
+	want := churn.Churn{LeaderChanges: 1, WithoutWinner: 1, Leaderless: 9}
+	if *got != want || len(reigns) != 2 {
+		t.Errorf("%+v with the reigns %v, want %+v with two", *got, reigns, want)
+	}
+}

@@ -58,9 +58,10 @@ func (c column) of(e Entry) float64 {
 
 // table has the rows of an index, and the columns for which some row has a value.
 type table struct {
-	Columns   []column
-	HasStrips bool
-	rows      []*row // by name
+	Columns    []column
+	HasStrips  bool
+	HasLeaders bool   // in a strip
+	rows       []*row // by name
 }
 
 // row is an entry, as the template needs it.
@@ -90,6 +91,7 @@ func newTable(entries []Entry) *table {
 			r.Outcome = cmp.Or(e.Story, e.Summary)
 		}
 		t.HasStrips = t.HasStrips || e.strip != nil
+		t.HasLeaders = t.HasLeaders || (e.strip != nil && e.strip.KnowsLeaders)
 		t.rows = append(t.rows, r)
 	}
 	for _, c := range allColumns() {

@@ -20,8 +20,9 @@ const (
 
 // strip is a small picture of who led when, with the faults below it.
 type strip struct {
-	Leaders []bar
-	Faults  []bar
+	KnowsLeaders bool // false: the system has none, several at a time, or does not name them
+	Leaders      []bar
+	Faults       []bar
 }
 
 // bar is a time in a strip.
@@ -37,8 +38,9 @@ func drawStrip(r runfolder.Result) *strip {
 	if r.End <= r.Start {
 		return nil
 	}
-	s := &strip{}
-	for _, reign := range reignsOf(r) {
+	reigns := reignsOf(r)
+	s := &strip{KnowsLeaders: len(reigns) > 0}
+	for _, reign := range reigns {
 		if reign.To > r.Start && len(s.Leaders) < mostBars {
 			b := barOf(r, reign.From, reign.To, reign.Node, fmt.Sprintf("%s led in term %d", reign.Node, reign.Term))
 			b.Colour = colourOfNode(reign.Node)

@@ -216,12 +216,18 @@ func readStart(from io.Reader, out io.Writer) (text string, ready bool, err erro
 	return b.String(), false, scanner.Err()
 }
 
+// raftnodePortTaken is what raftnode says in place of the system's error.
+const raftnodePortTaken = "because the port is in use"
+
 // portTaken adds advice to an error about a port in use. It compares the error's text, because child processes report errors only as text.
 func portTaken(err error) error {
-	if !strings.Contains(err.Error(), syscall.EADDRINUSE.Error()) {
+	cause, _, isRaftnode := strings.Cut(err.Error(), raftnodePortTaken) // its own advice and its settings follow
+	if isRaftnode {
+		cause += raftnodePortTaken
+	} else if !strings.Contains(cause, syscall.EADDRINUSE.Error()) {
 		return err
 	}
-	cause := strings.ReplaceAll(err.Error(), " (give another address with --listen)", "") // that is the proxy's flag
+	cause = strings.ReplaceAll(cause, " (give another address with --listen)", "") // that is the proxy's flag
 	return shell.Usage("%s\nif you have started raftnode and chaosproxy by hand, stop them; if another cluster is up, stop it with %s down and its --dir; or give --free-ports",
 		cause, shell.Program())
 }

@@ -38,7 +38,7 @@ func causes() []panel {
 		},
 		{
 			title: "Longest time without a leader", unit: units.Seconds, width: 6, height: 3, drawing: number,
-			description: "The longest time in which no node that answered had the role of leader, since the cluster's first leader. It is as exact as the time between two scrapes.",
+			description: "The longest time in which no node that answered had the role of leader, since the cluster's first leader. It is as exact as the time between two scrapes, and less over a long range.",
 			queries:     []query{{longestWithoutLeader(), "without a leader"}},
 		},
 		{

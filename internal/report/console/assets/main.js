@@ -38,9 +38,9 @@ function figures({ churn, facts }) {
   byID("legend").textContent = `${facts?.includes("leader") ? "Thick: leader. Thin: follower. Brown: candidate." : "Line: running."} Dotted: down or paused.`;
   byID("churn").hidden = !churn;
   if (!churn) return;
-  const longest = (churn.longest_without_leader / 1e9).toFixed(1);
+  const longest = churn.longest_without_leader / 1e9;
   set(byID("churn"), {}, `Election churn: ${counted(churn.leader_changes, "leader change", "leader changes")}, ` +
-    `${counted(churn.elections_without_winner, "election", "elections")} without a winner, up to ${longest} s without a leader.`);
+    `${counted(churn.elections_without_winner, "election", "elections")} without a winner, ${longest ? `up to ${longest.toFixed(1)} s without a leader` : "no time without a leader seen"}.`);
 }
 
 /** offer shows what this system says and can do. */

@@ -30,7 +30,8 @@ func (s *session) view(ctx context.Context) (overview.Cluster, error) {
 	var questions sync.WaitGroup
 	for i, at := range s.urls {
 		questions.Go(func() {
-			if views[i], errs[i] = viewOf(ctx, s.connect(at)); errs[i] == nil {
+			views[i], errs[i] = viewOf(ctx, s.connect(at))
+			if errs[i] == nil {
 				time.AfterFunc(peerWait(views[i])+viewGrace, cancel)
 			}
 		})

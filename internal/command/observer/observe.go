@@ -44,13 +44,16 @@ func Observe(ctx context.Context, o Options, out io.Writer) (check.Verdict, erro
 	}
 	findings := judge(context.WithoutCancel(ctx), seen)
 	_, err = io.WriteString(out, nodeTable(seen)+"\n"+findingTable(findings)+"\n"+conclusion(findings)+"\n")
-	if err == nil && folder != "" {
-		var report string
-		if report, err = writeFolder(seen, resultOf(seen, findings, folder)); err == nil {
-			_, err = fmt.Fprintln(out, "report: ", report)
-		}
+	verdict := check.Worst(findings)
+	if err != nil || folder == "" {
+		return verdict, err
 	}
-	return check.Worst(findings), err
+	report, err := writeFolder(seen, resultOf(seen, findings, folder))
+	if err != nil {
+		return verdict, err
+	}
+	_, err = fmt.Fprintln(out, "report: ", report)
+	return verdict, err
 }
 
 // watch scrapes the nodes that have answered. The others stay out, because they may belong to another cluster.

@@ -40,7 +40,8 @@ func TestMerge_WorksOnlyAsOneClusterThatCommits(t *testing.T) {
 		"a full majority":      {[]Cluster{sound(full(n2), full(n3))}, false, []string{"Writes fail", "disk of n2", "disk of n3"}},
 		"a full leader":        {[]Cluster{view("n1", "d1", full(says("n1", "n1")), n2, n3)}, false, []string{"hangs on n1.", "disk of n1"}},
 		"never joined": {
-			[]Cluster{sound(n2, Node{ID: "n3", Suffrage: protocol.Voter, State: &State{Role: "follower"}})}, true,
+			[]Cluster{sound(n2, Node{ID: "n3", Suffrage: protocol.Voter, State: &State{Role: "follower"}})},
+			true,
 			[]string{"n3 has never joined: no leader has reached it, so it lacks 10 committed entries."},
 		},
 		"an entry is on its way": {[]Cluster{sound(with(says("n2", "n1"), func(n *Node) { n.AppliedIndex, n.DueIndex = 9, 9 }), n3)}, true, nil},

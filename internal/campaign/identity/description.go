@@ -33,7 +33,8 @@ func OfDescription(given ...string) (digests []string, isWhole bool) {
 		if info.Mode().IsRegular() {
 			digest, head, _ := read(path) // the harness has read it, or does not need it
 			digests = append(digests, digest)
-			if named, isWhole = namedIn(path, head); !isWhole {
+			named, isWhole = namedIn(path, head)
+			if !isWhole {
 				return nil, false
 			}
 		}

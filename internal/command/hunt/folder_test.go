@@ -103,7 +103,8 @@ func TestOpenFolder_RefusesAChangedFileThatOnlyTheLoaderFinds(t *testing.T) {
 				t.Fatal(err)
 			}
 			writeFiles(t, map[string]string{c.changed: after})
-			if _, err = openIn(t, "true", func(*system.System) {}); err == nil || !strings.Contains(err.Error(), "has another hunt") {
+			_, err = openIn(t, "true", func(*system.System) {})
+			if err == nil || !strings.Contains(err.Error(), "has another hunt") {
 				t.Errorf("the folder opens with %v", err)
 			}
 		})

@@ -70,6 +70,9 @@ func TestChurnIsTheSameEverywhere(t *testing.T) {
 		w := &watchers{t: t, root: root, name: name}
 		began := time.Now()
 		output, result := w.run()
+		if result.Verdict == check.Fail {
+			t.Fatal(output)
+		}
 		if why := cmp.Or(tooBusy(result), p.missedScrapes(began)); why != "" {
 			if try == 3 {
 				cmdtest.SkipOnBusyHost(t, why)

@@ -22,6 +22,8 @@ func watch(t *testing.T, root string, args ...string) *exec.Cmd {
 	}
 	command := exec.CommandContext(t.Context(), "/bin/sh", append([]string{script}, args...)...)
 	command.Dir = root
+	_, port, _ := strings.Cut(reservePort(t), ":") // in case Grafana is installed
+	command.Env = append(os.Environ(), "GF_SERVER_HTTP_PORT="+port)
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	return command
 }
@@ -30,7 +32,7 @@ func TestWatch_RunsPrometheusUntilInterrupted(t *testing.T) {
 	findPrometheus(t)
 	address, temporary := reservePort(t), t.TempDir()
 	command := watch(t, layOut(t, []targetGroup{}), address)
-	command.Env = append(os.Environ(), "TMPDIR="+temporary)
+	command.Env = append(command.Env, "TMPDIR="+temporary)
 	output, err := command.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -109,7 +111,7 @@ func startWatch(t *testing.T, root string, variables ...string) *server {
 	t.Helper()
 	address := reservePort(t)
 	command := watch(t, root, address)
-	command.Env = append(os.Environ(), variables...)
+	command.Env = append(command.Env, variables...)
 	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGINT) }
 	if err := command.Start(); err != nil {
 		t.Fatal(err)

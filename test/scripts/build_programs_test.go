@@ -44,7 +44,8 @@ func TestBuildPrograms_ShowsErrorsAndEndsItsDownloads(t *testing.T) {
 	}
 	held.Close()
 	downloads := bufio.NewScanner(processes)
-	if !downloads.Scan() || !downloads.Scan() {
+	first := downloads.Scan()
+	if second := downloads.Scan(); !first || !second {
 		t.Error("the two downloads did not begin")
 	}
 	input.Close()

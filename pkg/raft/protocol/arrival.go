@@ -39,6 +39,8 @@ func (n *Node) LeaderSends(now time.Time, from NodeID, head AppendEntriesRequest
 	m := Message{From: from, To: n.opts.ID, Body: head}
 	if n.faultOfHeader(m) == "" && n.acceptsLeader(m, head.Term, head.LeaderID) {
 		n.follow(head.LeaderID, head.LeaderURL)
+		// These reports go on for a while after a link has stopped, so the longest timeouts would make the election late.
+		n.setElectionTimer(n.opts.ElectionTimeout, n.opts.ElectionTimeout*3/2)
 	}
 	return n.take()
 }

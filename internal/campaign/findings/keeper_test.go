@@ -15,7 +15,9 @@ func TestKeeper_FirstShrinksARoundOnlyUntilAFaultIsNamed(t *testing.T) {
 	}
 	k.WantsFault = true
 	k.unexplained = &unexplained{}
-	if k.NextWork() == nil || !k.needsShrinking(round) || !k.needsControl(round) {
+	hasWork := k.NextWork() != nil
+	k.failures = []huntfolder.Failure{round}
+	if !hasWork || !k.needsShrinking(round) || !k.needsControl(round) {
 		t.Error("the only finding is left as it is")
 	}
 	k.failures = []huntfolder.Failure{round, {Cause: "twice", Item: "api → pay: POST /charges: reply lost", Smallest: &huntfolder.Example{}}}

@@ -51,6 +51,16 @@ func TestLeaderSends_CountsOnlyForTheOwnLeader(t *testing.T) {
 	}
 }
 
+func TestLeaderSends_DrawsOnlyShortTimeouts(t *testing.T) {
+	n := newTestNode(t, "n1", 3, nil)
+	for range 100 {
+		n.LeaderSends(n.now, "n2", AppendEntriesRequest{Term: 2, LeaderID: "n2"})
+		if wait := n.Deadline().Sub(n.now); wait < n.opts.ElectionTimeout || wait > n.opts.ElectionTimeout*3/2 {
+			t.Fatalf("the timer runs for %v", wait)
+		}
+	}
+}
+
 // A heartbeat needs no sync, so its reply comes before that of the probe ahead of it.
 func TestProbe_IsRepeatedUnlessItWasArriving(t *testing.T) {
 	for _, arriving := range []bool{false, true} {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,7 +30,7 @@ func TestChecks_Mutants(t *testing.T) {
 		{CommitMajority, "commit-self-unsynced", []string{"n", " commits ", " in term ", "no majority of "}},
 		{CommitMajority, "ae-ack-own-length", []string{"n", " commits ", " in term ", "no majority of "}},
 		{Durability, "vote-forgotten", []string{"n", " starts "}},
-		{Durability, "ack-before-fsync", []string{"n", " starts ", ", but "}},
+		{Durability, "ack-before-fsync", []string{"n", " starts ", ", but had acknowledged "}},
 		{StorageRecovers, "dir-not-synced", []string{"n", " cannot start: "}},
 		{OneHistory, "second-cluster-mixes", []string{"n", " cluster"}},
 		{OneHistory, "more-peers-found-again", []string{"n", " founds a second cluster"}},
@@ -42,27 +43,26 @@ func TestChecks_Mutants(t *testing.T) {
 	} {
 		t.Run(c.check+"/"+c.mutant, func(t *testing.T) {
 			mutants.Use(t, c.mutant)
-			f := lowestFailure(c.check)
+			f := lowestFailure(c.check, c.says)
 			if f == nil {
-				t.Fatalf("not caught by %d seeds", mutantSeeds)
+				t.Fatalf("not caught by %d seeds with a message that has %q", mutantSeeds, c.says)
 			}
 			t.Logf("%v: %s", f.At, f.Message)
-			for _, part := range c.says {
-				if !strings.Contains(f.Message, part) {
-					t.Errorf("the message lacks %q", part)
-				}
-			}
 		})
 	}
 }
 
-// lowestFailure returns how a check fails with the lowest seed that fails it; nil: it never fails.
-func lowestFailure(check string) *Failure {
+// lowestFailure returns how a check fails with the lowest seed whose message has all these parts; nil: there is none. One bug can break
+// a check in several ways.
+func lowestFailure(check string, says []string) *Failure {
 	var lowest *Report
 	Campaign{
 		Options: Options{Service: ledgers{}}, Seeds: mutantSeeds,
 		Each: func(r Report) bool {
 			if r.Failure == nil || r.Failure.Check != check {
+				return true
+			}
+			if slices.ContainsFunc(says, func(part string) bool { return !strings.Contains(r.Failure.Message, part) }) {
 				return true
 			}
 			if lowest == nil || r.Plan.Seed < lowest.Plan.Seed {

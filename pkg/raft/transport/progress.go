@@ -73,8 +73,8 @@ func (o Options) progressInterval() time.Duration {
 func (o Options) maxStall() time.Duration { return 4 * o.RPCTimeout }
 
 // maxIdleContact returns for how long after its last byte a request stands in for heartbeats. It is shorter than maxStall: a late repetition
-// of the request costs little, but a link that has stopped for good must not delay the election. By default, a follower so
-// outlasts three repetitions of a lost packet (1.4 s), and starts an election within 1.9 s.
+// of the request costs little, but a link that has stopped for good must delay the election only briefly. By default, a
+// follower whose reports are answered outlasts three repetitions of a lost packet (1.4 s), and starts an election within 1.9 s.
 func (o Options) maxIdleContact() time.Duration {
 	return protocol.Options{ElectionTimeout: o.Timing.ElectionTimeout}.WithDefaults().ElectionTimeout * 5 / 3
 }

@@ -42,7 +42,7 @@ fail    subtle                        0.0s  seed 0                    not caught
 
 these failed: subtle
 
-heartbeats:        9 to one peer in the busiest second (limit 10), in a
+heartbeats:        9 to one peer in the busiest second (limit 10), in a; 20 in fast, which must fail
 commits:           150 entries in 2 scenarios with correct nodes
 election churn:    2 leader changes and 2 elections without a winner; the most (3) in b
 without a leader:  2.000 s at the longest, in a

@@ -14,8 +14,8 @@ import (
 // Total is one figure of a whole run.
 type Total struct{ Name, Text string }
 
-// Totals sums up what Raft nodes have shown, and names the worst scenario for each figure. The scenarios that expect a failure are only
-// counted. It returns nil for a system without raftnode's metrics.
+// Totals sums up what Raft nodes have shown, and names the worst scenario for each figure. The scenarios that expect a failure are not
+// in the sums. It returns nil for a system without raftnode's metrics.
 func Totals(results []runfolder.Result) []Total {
 	var measured, failing []runfolder.Result
 	hasMetrics := false
@@ -29,19 +29,24 @@ func Totals(results []runfolder.Result) []Total {
 			measured = append(measured, r)
 		}
 	}
-	totals := slices.Concat(heartbeatTotal(measured), commitTotal(measured, len(failing) > 0), churnTotals(measured))
+	totals := slices.Concat(heartbeatTotal(measured, failing), commitTotal(measured, len(failing) > 0), churnTotals(measured))
 	if hasMetrics && len(failing) > 0 {
 		totals = append(totals, caughtTotal(failing))
 	}
 	return totals
 }
 
-func heartbeatTotal(results []runfolder.Result) []Total {
-	highest, where := worst(results, func(r runfolder.Result) int { return r.HeartbeatPeak })
+func heartbeatTotal(measured, failing []runfolder.Result) []Total {
+	peak := func(r runfolder.Result) int { return r.HeartbeatPeak }
+	highest, where := worst(measured, peak)
 	if where == "" {
 		return nil
 	}
-	return []Total{{"heartbeats", fmt.Sprintf("%d to one peer in the busiest second (limit %d), in %s", highest.HeartbeatPeak, raft.HeartbeatLimit, where)}}
+	text := fmt.Sprintf("%d to one peer in the busiest second (limit %d), in %s", highest.HeartbeatPeak, raft.HeartbeatLimit, where)
+	if broken, where := worst(failing, peak); broken.HeartbeatPeak > raft.HeartbeatLimit {
+		text += fmt.Sprintf("; %d in %s, which must fail", broken.HeartbeatPeak, where)
+	}
+	return []Total{{"heartbeats", text}}
 }
 
 func commitTotal(results []runfolder.Result, leavesSomeOut bool) []Total {

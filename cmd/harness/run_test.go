@@ -19,7 +19,9 @@ func TestHints_NameTheProgramAsCalled(t *testing.T) {
 	cancel() // so that no cluster starts
 	var output strings.Builder
 	execute(ctx, []string{"run", "steady", "--seed", "7", "--out", t.TempDir(), "--nodes-bin", cmdtest.Bin(t)}, &output, &output)
-	if want := "again:  ../tools/h run steady --seed 7\n"; !strings.Contains(output.String(), want) {
-		t.Errorf("%q is missing in\n%s", want, &output)
+	_, index, _ := strings.Cut(output.String(), "s; ")
+	page, err := os.ReadFile(strings.TrimSpace(index))
+	if want := "<pre>../tools/h run steady --seed 7</pre>"; !strings.Contains(string(page), want) {
+		t.Errorf("%q is missing on the page of this run (%v):\n%s", want, err, &output)
 	}
 }

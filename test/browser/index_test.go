@@ -85,7 +85,7 @@ func TestIndex(t *testing.T) {
 			after("#only-passed", "restless,calm")
 			after("th.name label", "calm,restless")
 			if c.withScript {
-				do(t, ctx, chromedp.SendKeys("[type=search]", "what CALM"))
+				do(t, ctx, chromedp.SendKeys(".filter > input", "what CALM"))
 				after("h1", "calm")
 			}
 		})

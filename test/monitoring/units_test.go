@@ -97,6 +97,9 @@ func returned(call *parser.Call) quantity {
 	if call.Func.Name == "histogram_quantile" {
 		return observed(call)
 	}
+	if call.Func.Name == "time" {
+		return quantity{seconds: 1}
+	}
 	q := measured(call.Args[0])
 	switch call.Func.Name {
 	case "rate":

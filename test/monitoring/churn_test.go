@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -52,7 +53,7 @@ timeline:
   - {restart: all, after: 4s}
   - await: {elected: any}
     within: 30s
-  - await: {ops: 40}
+  - {await: {ops: 10}, after: 3s}
 expect: {ok: {put: 1}}
 `
 
@@ -70,29 +71,30 @@ func TestChurnIsTheSameEverywhere(t *testing.T) {
 		w := &watchers{t: t, root: root, name: name}
 		began := time.Now()
 		output, result := w.run()
-		if result.Verdict == check.Fail {
+		if result.Verdict == check.Fail || result.Churn == nil {
 			t.Fatal(output)
 		}
-		if why := cmp.Or(tooBusy(result), p.missedScrapes(began)); why != "" {
-			if try == 3 {
-				cmdtest.SkipOnBusyHost(t, why)
-			}
-			cmdtest.RepeatOnBusyHost(t, why)
-			continue
-		}
 		want := *result.Churn
-		if want.LeaderChanges < 2 || want.WithoutWinner < 1 || want.Leaderless < 4*time.Second {
-			t.Fatalf("the scenario had too little churn: %v", want)
-		}
 		page, err := os.ReadFile(filepath.Join(result.Folder, runfolder.ReportFile))
-		onPage := fmt.Sprintf(`(?s)<b>%d</b> leader changes, <b>%d</b> elections? without.*<b>%s</b>`, want.LeaderChanges, want.WithoutWinner, want.LeaderlessText())
+		onPage := fmt.Sprintf(`(?s)<b>%d</b> leader changes?, <b>%d</b> elections? without.*<b>%s</b>`, want.LeaderChanges, want.WithoutWinner, want.LeaderlessText())
 		if err != nil || !regexp.MustCompile(onPage).Match(page) || !strings.Contains(output, want.String()) {
 			t.Errorf("the page (%v) or the terminal lacks %q:\n%s", err, want, output)
 		}
-		compareChurn(t, "the console", w.inConsole, want)
-		compareChurn(t, "harness observe", readResult(t, filepath.Join(root, name, "*")).Churn, want)
-		compareChurn(t, "the dashboard", p.churnOf(name), want)
-		return
+		differences := errors.Join(
+			compareChurn(t, "the console", w.inConsole, want),
+			compareChurn(t, "harness observe", readResult(t, filepath.Join(root, name, "*")).Churn, want),
+			compareChurn(t, "the dashboard", p.churnOf(name), want),
+		)
+		why := cmp.Or(tooBusy(result), p.missedScrapes(began))
+		switch {
+		case differences == nil && want.LeaderChanges >= 2 && want.WithoutWinner > 0 && want.Leaderless > 4*time.Second:
+			return
+		case why == "":
+			t.Fatalf("the terminal has %v: %v", want, differences)
+		case try == 3:
+			cmdtest.SkipOnBusyHost(t, why)
+		}
+		cmdtest.RepeatOnBusyHost(t, why)
 	}
 }
 
@@ -110,18 +112,22 @@ func TestWatch_ShowsScenarios(t *testing.T) {
 	began := time.Now()
 	output, err := run.CombinedOutput()
 	t.Logf("%v:\n%s", err, output) // on a busy host, the verdict may be unknown
-	if why := p.missedScrapes(began); why != "" {
-		cmdtest.SkipOnBusyHost(t, why)
-	}
+	var missing []string
 	for _, scenario := range []string{"split-vote", "steady"} {
 		for _, metric := range []string{"raft_heartbeats_sent_total", "chaosproxy_frames_total"} {
 			if len(p.now(fmt.Sprintf(`last_over_time(%s{cluster=%q}[10m])`, metric, scenario))) == 0 {
-				t.Errorf("Prometheus has no %s of %s", metric, scenario)
+				missing = append(missing, metric+" of "+scenario)
 			}
 		}
 	}
-	if shown := p.churnOf("split-vote"); shown.Elections() < 2 {
-		t.Errorf("the dashboard shows %v for split-vote", shown)
+	if len(missing) == 0 && p.churnOf("split-vote").Elections() < 2 {
+		missing = append(missing, "churn of split-vote")
+	}
+	if len(missing) > 0 {
+		if why := p.missedScrapes(began); why != "" {
+			cmdtest.SkipOnBusyHost(t, why)
+		}
+		t.Errorf("Prometheus lacks %q", missing)
 	}
 	p.await("the clusters to be gone", func() bool { return len(p.now("raft_term")) == 0 })
 	if gone := p.now(`last_over_time(up{job="raft"}[1h])`); len(gone) > 0 {
@@ -160,13 +166,14 @@ func (s *server) missedScrapes(since time.Time) string {
 	return fmt.Sprintf("a scrape took %.1f s", slowest)
 }
 
-func compareChurn(t *testing.T, where string, got *churn.Churn, want churn.Churn) {
+func compareChurn(t *testing.T, where string, got *churn.Churn, want churn.Churn) error {
 	t.Helper()
 	const twoScrapes = 2 * time.Second
-	t.Logf("%s: %v", where, got)
+	t.Logf("%s: %v; the terminal: %v", where, got, want)
 	if got == nil || got.LeaderChanges != want.LeaderChanges || got.WithoutWinner != want.WithoutWinner || (got.Leaderless-want.Leaderless).Abs() > twoScrapes {
-		t.Errorf("%s has %v, and the terminal %v", where, got, want)
+		return fmt.Errorf("%s has %v", where, got)
 	}
+	return nil
 }
 
 // churnOf returns the numbers at the top of the dashboard Elections.

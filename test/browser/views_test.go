@@ -21,7 +21,7 @@ const ready = `html[data-ready]`
 // overflowing lists the elements whose text is cut off or makes the page wider than the screen. The text of a scaled picture has no true width.
 const overflowing = `[...document.querySelectorAll("body *")].filter((e) => {
 	const box = e.getBoundingClientRect();
-	return box.width && !e.closest(".uplot, .strip text") && (box.right > innerWidth + 1 || box.left < -1 || (e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).overflowX !== "auto" && e.clientWidth > 0));
+	return box.width && !e.closest(".uplot") && (box.right > innerWidth + 1 || box.left < -1 || (!e.closest(".strip text") && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).overflowX !== "auto" && e.clientWidth > 0));
 }).map((e) => e.tagName + "." + e.className + ": " + e.textContent.slice(0, 60))`
 
 func TestViews(t *testing.T) {

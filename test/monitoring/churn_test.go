@@ -90,7 +90,7 @@ func TestChurnIsTheSameEverywhere(t *testing.T) {
 		case differences == nil && want.LeaderChanges >= 2 && want.WithoutWinner > 0 && want.Leaderless > 4*time.Second:
 			return
 		case why == "":
-			t.Fatalf("the terminal has %v: %v", want, differences)
+			t.Fatalf("the terminal has %v: %v", want, cmp.Or(differences, errors.New("too little to compare")))
 		case try == 3:
 			cmdtest.SkipOnBusyHost(t, why)
 		}
@@ -120,7 +120,7 @@ func TestWatch_ShowsScenarios(t *testing.T) {
 			}
 		}
 	}
-	if len(missing) == 0 && p.churnOf("split-vote").Elections() < 2 {
+	if shown := p.churnOf("split-vote"); shown == nil || shown.Elections() < 2 {
 		missing = append(missing, "churn of split-vote")
 	}
 	if len(missing) > 0 {
@@ -176,20 +176,19 @@ func compareChurn(t *testing.T, where string, got *churn.Churn, want churn.Churn
 	return nil
 }
 
-// churnOf returns the numbers at the top of the dashboard Elections.
+// churnOf returns the numbers at the top of the dashboard Elections; nil if one is missing.
 func (s *server) churnOf(cluster string) *churn.Churn {
 	s.t.Helper()
-	number := func(title string) float64 {
+	var numbers []float64
+	for _, title := range []string{"Leader changes", "Elections without a winner", "Longest time without a leader"} {
 		answer := s.now(strings.ReplaceAll(panelExpr(s.t, title, 1, 300), `cluster="c"`, fmt.Sprintf("cluster=%q", cluster)))
 		if len(answer) != 1 {
-			s.t.Fatalf("the panel %s has %d values for %s", title, len(answer), cluster)
+			s.t.Logf("the panel %s has %d values for %s", title, len(answer), cluster)
+			return nil
 		}
-		return answer[0].values[0]
+		numbers = append(numbers, answer[0].values[0])
 	}
-	return &churn.Churn{
-		LeaderChanges: int(number("Leader changes")), WithoutWinner: int(number("Elections without a winner")),
-		Leaderless: time.Duration(number("Longest time without a leader")) * time.Second,
-	}
+	return &churn.Churn{LeaderChanges: int(numbers[0]), WithoutWinner: int(numbers[1]), Leaderless: time.Duration(numbers[2]) * time.Second}
 }
 
 func readResult(t *testing.T, folders string) (result runfolder.Result) {

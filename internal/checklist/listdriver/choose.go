@@ -97,7 +97,8 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 	special := slices.DeleteFunc(slices.Clone(all), func(t *task) bool { return !t.needsNewSystem() })
 	const mostForgotten = 2
 	hasOtherFault := func(c *Copy) bool { return len(c.round) == 0 || c.round[0].Kind != listed.Forgotten }
-	if len(slices.DeleteFunc(slices.Clone(d.copies), hasOtherFault)) >= mostForgotten && all[0].entry.Kind != listed.Forgotten {
+	areEnoughForgotten := len(slices.DeleteFunc(slices.Clone(d.copies), hasOtherFault)) >= mostForgotten
+	if areEnoughForgotten && all[0].entry.Kind != listed.Forgotten {
 		special = slices.DeleteFunc(special, func(t *task) bool { return t.entry.Kind == listed.Forgotten })
 	}
 	first := all[0]

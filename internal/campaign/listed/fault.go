@@ -40,6 +40,8 @@ type Fault struct {
 	IsOptional bool `json:"optional,omitempty"`
 	// NeedsOneClient means that it aims at a retry. Beside other drivers, that would find one of their connections in the pool.
 	NeedsOneClient bool `json:"one_client,omitempty"`
+	// IsAtFixture means that the tests make its request themselves, to a store that a service uses. No code of a service waits for it.
+	IsAtFixture bool `json:"fixture,omitempty"`
 	// OnlyWarns means that sound systems may fail under it, and the user has not asked for it.
 	OnlyWarns bool `json:"only_warns,omitempty"`
 }

@@ -36,6 +36,8 @@ func (o Order) Compare(x, y listed.Fault) int {
 // priority puts dead connections off if the system promises no time. They then need rounds of their own, which often end their run.
 func (o Order) priority(i listed.Fault) int {
 	switch {
+	case i.IsAtFixture: // after all others, in the order of their kinds
+		return listed.Forgotten.Priority() + 1 + i.Kind.Priority()
 	case i.Kind == listed.Dead && !o.sys.PromisesTime():
 		return listed.LongPause.Priority()
 	case i.Kind == listed.Restart:

@@ -139,6 +139,7 @@ func (l *lister) add(i listed.Fault) bool {
 	one := routeOf(i.Aim)
 	i.Place = one.link.String()
 	i.Subject = cmp.Or(i.Subject, one.name)
+	i.IsAtFixture = one.from == selector.Clients && l.isStore(one.to)
 	if u := l.Survey.routes[one]; u != nil && !i.Aim.FirstStart {
 		i.Finds = u.awaitsValue(i.Aim)
 		if l.Passes > 0 {
@@ -254,6 +255,15 @@ func with(i listed.Fault, kind listed.Kind, title string, aim request.Aim) liste
 
 func (l *lister) isCalled(service string) bool {
 	return slices.ContainsFunc(l.links, func(one link) bool { return one.to == service })
+}
+
+// isStore reports whether a service keeps data, is used by another one, and calls no other. A job that has completed only sets things up.
+func (l *lister) isStore(service string) bool {
+	isUse := func(one link) bool {
+		return one.to == service && one.from != service && one.from != selector.Clients && !slices.Contains(l.Completed, one.from)
+	}
+	isCall := func(one link) bool { return one.from == service && one.to != service }
+	return l.sys.Roles.Named(service).HasData() && slices.ContainsFunc(l.links, isUse) && !slices.ContainsFunc(l.links, isCall)
 }
 
 // addDecision adds the faults at a read by which its caller decides to write. What it has read can go stale.

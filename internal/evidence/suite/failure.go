@@ -27,6 +27,8 @@ type Failure struct {
 	// Course has a word for each of the first failed assertions of a Go test: see [wordFor]. Without a report, it has a line for each test.
 	Course string `json:"course,omitempty"`
 
+	Compared Compared `json:"compared,omitzero"`
+
 	// Source is the statement that has failed, if the report shows it.
 	Source string `json:"source,omitempty"`
 
@@ -66,7 +68,7 @@ func (f Failure) uniqueName() string {
 }
 
 func (f Failure) String() string {
-	said := strings.ReplaceAll(f.Assertion, "\n", "; ")
+	said := strings.ReplaceAll(f.Assertion, "\n", "; ") + f.Compared.quote()
 	if f.Detail != "" {
 		said += " " + f.Detail
 	}
@@ -96,7 +98,9 @@ func SameMessage(f, known Failure) bool {
 }
 
 // SameNumbers reports whether two failures, of any tests, compare the very same numbers in the same words.
-func SameNumbers(f, other Failure) bool { return f.direction() != 0 && f.wording() == other.wording() }
+func SameNumbers(f, other Failure) bool {
+	return f.direction() != 0 && f.wording() == other.wording() && f.Compared.wording() == other.Compared.wording()
+}
 
 // Describe quotes the first failure, and names some of the other tests.
 func Describe(all []Failure) string {
@@ -120,7 +124,7 @@ var (
 
 // quotesOneOf reports whether the test names the status of one of some errors of a try, as in "assert 503 == 200".
 func (f Failure) quotesOneOf(errors []string) bool {
-	return slices.ContainsFunc(number.FindAllString(f.wording()+" "+f.Status, -1), func(status string) bool {
+	return slices.ContainsFunc(number.FindAllString(f.wording()+" "+f.Status+" "+f.Compared.wording().Received, -1), func(status string) bool {
 		return slices.ContainsFunc(errors, func(text string) bool { return strings.HasSuffix(text, " got "+status) })
 	})
 }
@@ -148,6 +152,9 @@ func (f Failure) template() string {
 func (f Failure) direction() int {
 	if f.shape != nil {
 		return f.shape.direction
+	}
+	if direction := f.Compared.direction(); direction != 0 {
+		return direction
 	}
 	for _, line := range slices.Backward(strings.Split(f.wording(), "\n")) {
 		numbers := number.FindAllString(line, 2)

@@ -100,8 +100,11 @@ var failureOfTodo = regexp.MustCompile(`(<skipped type="todo"[^<]*)<failure\b[^<
 
 func resultsOfJUnit(reports []Report) (all results) {
 	all.named = map[string]int{}
-	for _, report := range reports {
-		if err := all.addReport(report); err != nil {
+	ofUser, ofReporter := byWriter(reports)
+	known := testsOfUser{}
+	all.wasWhole = len(ofUser) == 0 && len(ofReporter) > 0
+	for _, report := range slices.Concat(ofUser, ofReporter) {
+		if err := all.addReport(report, known); err != nil {
 			all.unread = append(all.unread, phrase.Cut(report.Name+": "+err.Error(), longestMessage))
 		}
 	}
@@ -109,7 +112,7 @@ func resultsOfJUnit(reports []Report) (all results) {
 }
 
 // addReport leaves out a file that is not about tests.
-func (all *results) addReport(report Report) error {
+func (all *results) addReport(report Report, known testsOfUser) error {
 	text := report.Text
 	damage := checkLimits(text)
 	isRepaired := damage != nil
@@ -138,6 +141,11 @@ func (all *results) addReport(report Report) error {
 	}
 	all.isReported = all.isReported || len(suites) > 0
 	all.wasWhole = all.wasWhole || isRepaired
+	if report.isOfOwnReporter() {
+		known.removeFrom(suites)
+	} else {
+		known.add(suites)
+	}
 	all.addSuites(suites, flakyFailures(text))
 	return nil
 }
@@ -152,6 +160,9 @@ func (all *results) addSuites(suites []junit.Suite, flaky map[testID]error) {
 			case hasFailed:
 				f := Failure{Test: name, Assertion: assertionOf(cause, t.Name), Detail: whyNotCollected(cause), Status: comparedStatus(cause), Took: t.Duration}
 				f.Source = sourceIn(cause.Body)
+				if !strings.Contains(f.Assertion, "Received") {
+					f.Compared = comparedIn(cause.Body)
+				}
 				f.Namesakes = all.named[name]
 				all.failures = append(all.failures, f)
 			case t.Status == junit.StatusSkipped:

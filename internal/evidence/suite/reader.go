@@ -23,6 +23,8 @@ type Reader struct {
 	hasCounted  bool            // and tests in it
 	isOfGoTest  bool
 
+	isOfPlaywright bool
+
 	// IgnoresAll makes ExitedWell ignore each test that fails, from then on.
 	IgnoresAll bool
 }
@@ -86,6 +88,7 @@ func (r *Reader) ExitedWell(try Try, output string, reports []Report) Try {
 		r.hasCounted = r.hasCounted || got.passed > 0
 		r.hasReported = got.isReported
 		r.isOfGoTest = slices.ContainsFunc(got.lines, goPackageEnd.MatchString)
+		r.isOfPlaywright = slices.ContainsFunc(reports, Report.isOfOwnReporter)
 		r.learnUsual(got)
 	}
 	return try
@@ -93,6 +96,9 @@ func (r *Reader) ExitedWell(try Try, output string, reports []Report) Try {
 
 // IsOfGoTest reports whether the command "go test" has printed the last try that has passed.
 func (r *Reader) IsOfGoTest() bool { return r.isOfGoTest }
+
+// IsOfPlaywright reports whether the harness's reporter for Playwright has written a report of the last try that has passed.
+func (r *Reader) IsOfPlaywright() bool { return r.isOfPlaywright }
 
 // learnUsual takes a try that has passed. Its lines say nothing about a failure, except for those of ignored tests.
 func (r *Reader) learnUsual(pass reading) {

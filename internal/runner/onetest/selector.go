@@ -22,6 +22,8 @@ const mostBytes = 100 << 10
 type Selector struct {
 	Tests      []string // all that the user's command runs
 	HasCommand bool     // the user has one for a single test
+	// HasReporter means that the runner has loaded a reporter of the harness, which obeys WHITEWATER_TEST.
+	HasReporter bool
 }
 
 var goName = regexp.MustCompile(`^(Test|Example|Fuzz)[\pL\d_]*$`)
@@ -34,7 +36,7 @@ func isOfPytest(test string) bool { return strings.Contains(test, ".py::") }
 
 // MayWork reports whether there is a way to try.
 func (s Selector) MayWork() bool {
-	return len(s.Tests) > 1 && (s.HasCommand || s.areAll(isOfPytest) || s.areAll(goName.MatchString))
+	return len(s.Tests) > 1 && (s.HasCommand || s.HasReporter || s.areAll(isOfPytest) || s.areAll(goName.MatchString))
 }
 
 // Env returns the variables that choose a test. "usual" gives those of the whole suite.
@@ -45,8 +47,15 @@ func (s Selector) Env(test string, usual func(name string) string) []string {
 		return env
 	case isOfPytest(test):
 		return append(env, withOptions(PytestOptions, s.forPytest(test), usual))
+	case goName.MatchString(test):
+		return append(env, withOptions(goOptions, s.forGo(test), usual))
 	}
-	return append(env, withOptions(goOptions, s.forGo(test), usual))
+	return env
+}
+
+// UncachedEnv returns the variables that make "go test" run its tests each time. It would otherwise repeat their last output.
+func UncachedEnv(usual func(name string) string) []string {
+	return []string{withOptions(goOptions, []string{"-count=1"}, usual)}
 }
 
 // NamingEnv returns the variables that make "go test" name its tests.
@@ -56,11 +65,20 @@ func NamingEnv(usual func(name string) string) []string {
 
 // HostEnv returns the variables of this process. It adds the options that "go env -w" has stored, because a variable replaces those.
 func HostEnv() []string {
-	env := os.Environ()
 	settings, _ := os.UserConfigDir()                                                       // without one, nothing is stored
 	stored, _ := os.ReadFile(cmp.Or(os.Getenv("GOENV"), filepath.Join(settings, "go/env"))) // likewise
+	return append(os.Environ(), storedOptions(stored, os.Getenv)...)
+}
+
+// StoredEnv returns those options for a container. "read" returns one of its files, or nil.
+func StoredEnv(usual func(name string) string, read func(path string) []byte) []string {
+	settings := cmp.Or(usual("XDG_CONFIG_HOME"), filepath.Join("/", usual("HOME"), ".config"))
+	return storedOptions(read(cmp.Or(usual("GOENV"), filepath.Join(settings, "go/env"))), usual)
+}
+
+func storedOptions(stored []byte, usual func(string) string) (env []string) {
 	for line := range strings.Lines(string(stored)) {
-		if strings.HasPrefix(line, goOptions+"=") && os.Getenv(goOptions) == "" {
+		if strings.HasPrefix(line, goOptions+"=") && usual(goOptions) == "" {
 			env = append(env, strings.TrimSpace(line))
 		}
 	}
@@ -73,9 +91,11 @@ func withOptions(name string, options []string, usual func(string) string) strin
 }
 
 // patternOf returns a regular expression for a test. Some runners match it against the name with its groups in front. Vitest writes " > "
-// between these only in its report, and Node.js escapes a quote twice there.
+// between these only in its report, and Node.js escapes a quote twice there. Playwright writes " › ", and matches the tags after each title.
 func patternOf(test string) string {
-	return "(^| )" + strings.NewReplacer(" > ", " (> )?", "&quot;", `("|&quot;)`).Replace(regexp.QuoteMeta(test)) + "$"
+	const tags = `( @\S+)*`
+	lenient := strings.NewReplacer(" > ", " (> )?", " › ", tags+" (› )?", "&quot;", `("|&quot;)`)
+	return "(^| )" + lenient.Replace(regexp.QuoteMeta(test)) + tags + "$"
 }
 
 // PytestOption writes one for [PytestOptions]. pytest splits that variable like a shell, but expands nothing.

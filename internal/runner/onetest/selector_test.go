@@ -70,6 +70,25 @@ func TestPatternOf(t *testing.T) {
 	}
 }
 
+func TestPatternOf_TakesTheGroupsAndTagsOfPlaywright(t *testing.T) {
+	pattern := regexp.MustCompile(patternOf("shop › pays"))
+	for name, want := range map[string]bool{"wide a.js shop pays": true, " a.js shop @slow pays @a @b": true, "a.js shop pays twice @a": false} {
+		if pattern.MatchString(name) != want {
+			t.Errorf("%s at %q: want %v", pattern, name, want)
+		}
+	}
+}
+
+func TestStoredEnv_ReadsTheHomeOfAContainer(t *testing.T) {
+	usual := func(name string) string { return map[string]string{"HOME": "/home/app"}[name] }
+	read := func(path string) []byte {
+		return map[string][]byte{"/home/app/.config/go/env": []byte("GOFLAGS=-short\n")}[path]
+	}
+	if got := StoredEnv(usual, read); !slices.Equal(got, []string{"GOFLAGS=-short"}) {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestPatternOf_TakesTheQuotesOfNode(t *testing.T) {
 	if pattern := patternOf("says &quot;no&quot;"); !regexp.MustCompile(pattern).MatchString(`says "no"`) {
 		t.Error(pattern)

@@ -84,7 +84,8 @@ type Composer struct {
 	singles      singles
 
 	starting sync.Mutex // a host starts one process at a time, and executions are recorded in the order of their numbers
-	started  int        // guarded by starting
+	started  int        // guarded by starting, like the next field
+	scratch  scratch
 
 	mu      sync.Mutex // guards the fields below
 	rand    *rand.Rand
@@ -323,6 +324,9 @@ func (c *Composer) Stop() error {
 	c.lanes.Wait()
 	c.endLoad()
 	c.Quiet.stop()
+	c.starting.Lock()
+	_ = c.scratch.remove() // what stays in a temporary folder is no reason to lose the verdict
+	c.starting.Unlock()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.err

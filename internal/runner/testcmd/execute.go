@@ -52,6 +52,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 	}
 	if command.Suite {
 		results.before = results.reports()
+		results.ofPytest = openReportPipe(c.o.Dir.Path(pytestReport))
 	}
 	began := time.Now()
 	before := c.meter.answers()
@@ -143,16 +144,19 @@ func (c *Composer) start(on host.Host, command Command, logs string) (runfolder.
 		return x, nil, err
 	}
 	own := []string{fmt.Sprint("WHITEWATER_SEED=", x.Seed), "WHITEWATER_WORK=" + work, "ANTITHESIS_STOP_FAULTS=" + c.Quiet.program(), "WHITEWATER_SERVED=" + c.meter.path}
-	process := host.Command{Program: command.Path} // a service has its own folder
+	common := slices.Concat(own, c.o.Env(), forSDKs)
+	process := host.Command{Program: command.Path, Env: common} // a service has its own folder
 	if command.Suite {
-		process = c.suiteProcess(work, command.scope)
+		process, err = c.suiteProcess(command.scope, common)
 	} else if command.Service == "" {
 		process.Dir = work
-		process.Env = []string{"PWD=" + work}
+		process.Env = append([]string{"PWD=" + work}, common...)
+	}
+	if err != nil {
+		return x, nil, err
 	}
 	process.Name = command.Name
 	process.Logs = logs
-	process.Env = slices.Concat(process.Env, own, c.o.Env(), forSDKs)
 	p, err := on.Start(process)
 	return x, p, err
 }

@@ -10,20 +10,28 @@ import (
 	"whitewater/internal/runner/onetest"
 )
 
-// pytestReport is the name of the report that the harness asks for.
+// pytestReport is the name of the report that the harness asks for, in [Options.Dir].
 const pytestReport = "whitewater-pytest.xml"
 
-// ownReport matches a user's choice of a report, and options that take away the plugin for it.
-var ownReport = regexp.MustCompile(`--junit-?xml|no:junitxml`)
+// noReports takes away the plugin that writes reports. pytest then refuses the option for one.
+const noReports = "no:junitxml"
 
-// pytestEnv returns the variable that makes pytest write its report into a folder; none if the user has a say about that report.
-// "options" is the user's value of the variable. The suite's line for the shell runs in "dir". With -rfER, the summary also names reruns.
-func pytestEnv(options, line, dir, work string) []string {
-	if ownReport.MatchString(options+" "+line) || slices.ContainsFunc(pytestSettings(line, dir), choosesReport) {
+var (
+	ownReport     = regexp.MustCompile(`--junit-?xml`)
+	section       = regexp.MustCompile(`^\[([^\]]+)\]`)
+	pytestSection = regexp.MustCompile(`^(tool[.:])?pytest(\.ini_options)?$`)
+	comment       = regexp.MustCompile(`^\s*[#;].*|\s#.*`)
+)
+
+// pytestEnv returns the variable that makes pytest write a report; none if that would override a choice of the user. An option on a
+// command line wins by itself. "options" is the user's value of the variable. The suite's line for the shell runs in "dir". With -rfER,
+// the summary also names reruns.
+func pytestEnv(options, line, dir, report string) []string {
+	fileChooses := func(file string) bool { return choosesReport(string(smallFile(file))) }
+	if choosesReport("addopts "+options) || choosesReport(line) || slices.ContainsFunc(pytestSettings(line, dir), fileChooses) {
 		return nil
 	}
-	report := onetest.PytestOption("junitxml", filepath.Join(work, pytestReport))
-	return []string{onetest.PytestOptions + "=" + strings.TrimSpace(report+" -rfER "+options)}
+	return []string{onetest.PytestOptions + "=" + strings.TrimSpace(onetest.PytestOption("junitxml", report)+" -rfER "+options)}
 }
 
 // pytestSettings returns the files that pytest may read for a line: those in and above each path that the line may name.
@@ -45,8 +53,28 @@ func pytestSettings(line, dir string) (files []string) {
 	return files
 }
 
-func choosesReport(file string) bool {
+// choosesReport takes a script or a file of settings. Other programs have sections in the same files.
+func choosesReport(text string) bool {
+	isOfPytest := false
+	for line := range strings.Lines(text) {
+		line = comment.ReplaceAllString(line, "")
+		if found := section.FindStringSubmatch(line); found != nil {
+			isOfPytest = pytestSection.MatchString(strings.TrimSpace(found[1]))
+		}
+		isSetting := isOfPytest || strings.Contains(line, "addopts")
+		if strings.Contains(line, noReports) || (isSetting && ownReport.MatchString(line)) {
+			return true
+		}
+	}
+	return false
+}
+
+// smallFile returns nil for a file that is large, special or missing.
+func smallFile(path string) []byte {
 	const mostBytes = 1 << 20
-	info, err := os.Stat(file)
-	return err == nil && info.Mode().IsRegular() && info.Size() <= mostBytes && ownReport.Match(output{path: file}.end(mostBytes))
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > mostBytes {
+		return nil
+	}
+	return output{path: path}.end(mostBytes)
 }

@@ -81,10 +81,12 @@ func readReport(path string, most int64) ([]byte, error) {
 	}
 	if info.Size() > most {
 		text, err := io.ReadAll(io.LimitReader(file, beginning))
-		return text, cmp.Or(err, fmt.Errorf("the reports of one run exceed %d MiB", mostReportBytes>>20))
+		return text, cmp.Or(err, tooLarge())
 	}
 	return io.ReadAll(io.LimitReader(file, most))
 }
+
+func tooLarge() error { return fmt.Errorf("the reports of one run exceed %d MiB", mostReportBytes>>20) }
 
 // end returns the last bytes; none if the file cannot be read.
 func (o output) end(most int64) []byte {
@@ -106,6 +108,7 @@ type suiteResults struct {
 	work           string
 	written        []string // further folders that may get reports
 	before         reportFiles
+	ofPytest       *reportPipe
 }
 
 func (r suiteResults) reports() reportFiles {
@@ -119,11 +122,12 @@ func (r suiteResults) reports() reportFiles {
 // addTo gives a try that has ended its failures.
 func (r suiteResults) addTo(x *runfolder.Execution) {
 	said := strings.Join([]string{string(r.stdout.end(mostOutput)), string(r.stderr.end(mostOutput))}, "\n")
+	ofPytest := r.ofPytest.end()
 	switch x.Outcome {
 	case runfolder.Succeeded:
-		x.Seen = r.reader.ExitedWell(x.Seen, said, r.reports().readSince(r.before))
+		x.Seen = r.reader.ExitedWell(x.Seen, said, append(r.reports().readSince(r.before), ofPytest...))
 	case runfolder.Failed:
-		x.Seen = r.reader.Failed(x.Seen, said, r.reports().readSince(r.before))
+		x.Seen = r.reader.Failed(x.Seen, said, append(r.reports().readSince(r.before), ofPytest...))
 	}
 	if x.Seen.HasFailed() && x.Outcome == runfolder.Succeeded {
 		x.Outcome = runfolder.Failed
@@ -136,5 +140,5 @@ func (r suiteResults) addTo(x *runfolder.Execution) {
 	} else {
 		x.Seen.Writes.Sent = nil
 	}
-	_ = os.Remove(filepath.Join(r.work, pytestReport)) // it may quote secrets, and they are not hidden in this folder
+	removePlaywrightReports(r.work)
 }

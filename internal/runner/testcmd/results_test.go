@@ -10,10 +10,10 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-func TestReports_OfPytestDoNotStay(t *testing.T) {
-	b := suiteBed(t, `! test -e "$WHITEWATER_WORK/`+pytestReport+`" && touch "$WHITEWATER_WORK/`+pytestReport+`"`)
-	if err := b.TrySuite(t.Context(), time.Minute, false); err != nil {
-		t.Error(err)
+func TestReports_ThatTheHarnessAsksForDoNotStay(t *testing.T) {
+	b := suiteBed(t, `report=${WHITEWATER_PLAYWRIGHT_REPORT}1.xml; ! test -e "$report" && touch "$report"`)
+	if err := b.TrySuite(t.Context(), time.Minute, false); err != nil || b.o.Dir.Has(pytestReport) {
+		t.Errorf("a report stays (%v)", err)
 	}
 }
 

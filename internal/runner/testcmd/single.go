@@ -57,7 +57,7 @@ func (c *Composer) Selector(ctx context.Context) onetest.Selector {
 }
 
 func (c *Composer) selectorOf(tests []string) onetest.Selector {
-	return onetest.Selector{Tests: tests, HasCommand: c.o.OneTest != ""}
+	return onetest.Selector{Tests: tests, HasCommand: c.o.OneTest != "", HasReporter: c.results.IsOfPlaywright()}
 }
 
 // CanSelect reports whether RunTest can be tried with a name.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"whitewater/internal/cluster/host"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/runner/onetest"
 )
 
@@ -28,16 +29,22 @@ type brokenHost struct {
 // Start hides the kind of the error, which says nothing about the command.
 func (h brokenHost) Start(host.Command) (host.Process, error) { return nil, errors.New(h.why.Error()) }
 
-// suiteProcess returns the command that runs a test or the suite. "work" is the working folder of the test commands.
-func (c *Composer) suiteProcess(work string, covers scope) host.Command {
+// suiteProcess returns the command that runs a test or the suite. "common" has the variables that all test commands get.
+func (c *Composer) suiteProcess(covers scope, common []string) (host.Command, error) {
+	if err := c.prepareScratch(); err != nil {
+		return host.Command{}, err
+	}
 	line, dir, inherited := c.o.Suite, c.o.SuiteDir, onetest.HostEnv()
-	p := host.Command{Program: "/bin/sh", Args: []string{"-c", line}, Dir: dir, Env: []string{"PWD=" + dir}}
+	p := host.Command{Program: "/bin/sh", Args: []string{"-c", line}, Dir: dir, Env: []string{"PWD=" + dir, "TMPDIR=" + c.scratch.temp}}
+	usual := func(name string) string { return valueIn(slices.Concat(inherited, p.Env), name) }
 	if s := c.o.SuiteService; s != nil {
 		line = strings.Join(s.Words, " ")
 		dir = s.Dir
 		inherited = nil
 		p = host.Command{Program: s.Words[0], Args: s.Words[1:], Env: slices.Clone(s.Env), Main: true}
+		inherited = onetest.StoredEnv(usual, func(path string) []byte { return smallFile(s.Host.File(path)) })
 	}
+	p.Env = append(p.Env, common...)
 	chosen, selector := string(covers), c.singles.selector
 	if !covers.isOneTest() {
 		chosen = c.o.Tests.Only
@@ -48,15 +55,16 @@ func (c *Composer) suiteProcess(work string, covers scope) host.Command {
 		p.Program = "/bin/sh"
 		p.Args = []string{"-c", line}
 	}
-	usual := func(name string) string { return valueIn(slices.Concat(inherited, p.Env), name) }
-	p.Env = append(p.Env, pytestEnv(usual(onetest.PytestOptions), line, dir, work)...)
+	p.Env = append(p.Env, pytestEnv(usual(onetest.PytestOptions), line, dir, c.o.Dir.Path(pytestReport))...)
+	p.Env = append(p.Env, playwrightEnv(usual, c.scratch.reporter, c.o.Dir.Path(runfolder.CommandsWork), c.scratch.temp)...)
+	p.Env = append(p.Env, onetest.UncachedEnv(usual)...)
 	if c.needsNames(covers) {
 		p.Env = append(p.Env, onetest.NamingEnv(usual)...)
 	}
 	if chosen != "" {
 		p.Env = append(p.Env, selector.Env(chosen, usual)...)
 	}
-	return p
+	return p, nil
 }
 
 // valueIn returns the last value of a variable, which is the one that counts.

@@ -159,7 +159,7 @@ func (c comparison) testExamples(t *testing.T) {
 			if c.same(t, "test", file, mild, "--seed=1", "--out", out) == 3 {
 				_, why := c.harness(t, c.today, "test", file, mild)
 				if regexp.MustCompile(`is not installed|ClassNotFoundException|needs machines`).Match(why) {
-					t.Skipf("neither program can run it here: %s", why)
+					t.Skipf("needs what this host lacks: %s", why)
 				}
 				t.Fatalf("neither program accepts it: %s", why)
 			}

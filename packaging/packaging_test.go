@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -38,6 +39,9 @@ func TestBuild_NamesTheCommit(t *testing.T) {
 		line, err := exec.Command(filepath.Join(cmdtest.Bin(t), program), "--version").Output()
 		if err != nil || !strings.HasSuffix(string(line), ", revision "+string(head)) {
 			t.Errorf("%s --version: %q (%v), want the revision %s", program, line, err, head)
+		}
+		if !regexp.MustCompile(` v\d+\.\d+\.\d+[-+,]`).Match(line) || strings.Contains(string(line), " v0.0.0") {
+			t.Errorf("%s --version: %q names no release", program, line)
 		}
 	}
 }

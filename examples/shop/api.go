@@ -38,7 +38,7 @@ func (a api) charge(order string) (err error) {
 }
 
 func (a api) postCharge(order, key string) error {
-	query := url.Values{"order": {order}, "key": {key}}
-	_, err := call(http.MethodPost, "http://"+a.pay+"/charges?"+query.Encode(), 3*time.Second)
+	form := url.Values{"order": {order}, "key": {key}}
+	_, err := call(http.MethodPost, "http://"+a.pay+"/charges", form, 3*time.Second)
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"log"
 	"math/rand/v2"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,7 +17,7 @@ const clientTimeout = 10 * time.Second
 // placeOrder places a new order. If the API accepts it, a file of its name in the working directory records that.
 func placeOrder(apiAddress string) error {
 	order := fmt.Sprintf("order-%d", rand.Int64N(1e12))
-	if _, err := call(http.MethodPost, "http://"+apiAddress+"/orders?order="+order, clientTimeout); err != nil {
+	if _, err := call(http.MethodPost, "http://"+apiAddress+"/orders", url.Values{"order": {order}}, clientTimeout); err != nil {
 		log.Print(err) // an error during a fault is no bug
 		return nil
 	}
@@ -25,7 +26,7 @@ func placeOrder(apiAddress string) error {
 
 // checkCharges returns an error if an order is charged twice, or an accepted order is not charged.
 func checkCharges(payAddress string) error {
-	charges, err := call(http.MethodGet, "http://"+payAddress+"/charges", clientTimeout)
+	charges, err := call(http.MethodGet, "http://"+payAddress+"/charges", nil, clientTimeout)
 	if err != nil {
 		return err
 	}

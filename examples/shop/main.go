@@ -6,7 +6,9 @@ import (
 	"io"
 	"log"
 	"net/http"
+	"net/url"
 	"os"
+	"strings"
 	"time"
 )
 
@@ -41,11 +43,12 @@ func serve(routes http.Handler) error {
 }
 
 // call makes one request on a connection of its own, and returns the body of the reply. A real service would keep a pool.
-func call(method, url string, timeout time.Duration) (string, error) {
-	request, err := http.NewRequest(method, url, nil)
+func call(method, target string, form url.Values, timeout time.Duration) (string, error) {
+	request, err := http.NewRequest(method, target, strings.NewReader(form.Encode()))
 	if err != nil {
 		return "", err
 	}
+	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	client := http.Client{Timeout: timeout, Transport: &http.Transport{DisableKeepAlives: true}}
 	reply, err := client.Do(request)
 	if err != nil {
@@ -53,7 +56,7 @@ func call(method, url string, timeout time.Duration) (string, error) {
 	}
 	defer reply.Body.Close()
 	if reply.StatusCode != http.StatusOK {
-		return "", fmt.Errorf("%s %s: %s", method, url, reply.Status)
+		return "", fmt.Errorf("%s %s: %s", method, target, reply.Status)
 	}
 	body, err := io.ReadAll(reply.Body)
 	return string(body), err

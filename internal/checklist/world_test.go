@@ -52,7 +52,8 @@ type world struct {
 	misses string        // no fault hits the request of this name
 	hang   time.Duration // a run that has gone wrong takes so much longer
 	change func(*campaign.Options)
-	shown  *atomic.Bool // if it is not nil, only one run shows the bugs
+	shown  *atomic.Bool  // if it is not nil, only one run shows the bugs
+	ctrlC  time.Duration // after which the user interrupts the call; 0: never
 
 	says         map[string]string         // the test that fails, by the request whose reply is lost; nil: no fault is an attempt
 	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
@@ -285,9 +286,12 @@ func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
 		defer cancel()
+		if w.ctrlC > 0 {
+			defer time.AfterFunc(w.ctrlC, cancel).Stop()
+		}
 		began := time.Now()
 		c, list := open(t, o)
-		if _, err := c.Do(ctx, list); err != nil || ctx.Err() != nil {
+		if _, err := c.Do(ctx, list); err != nil || errors.Is(ctx.Err(), context.DeadlineExceeded) {
 			t.Fatalf("the list ended with %v, and its context with %v", err, ctx.Err())
 		}
 		took = time.Since(began)

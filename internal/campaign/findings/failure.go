@@ -71,7 +71,7 @@ func (k *Keeper) NoteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder
 }
 
 // noteBlamed is NoteFailure for a run with the one fault that is to blame.
-func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) error {
+func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) (err error) {
 	s := blame.Symptom
 	f := huntfolder.Failure{
 		Cause: s.Cause, Broad: s.Broad, Key: s.Key, Item: blame.Fault, Summary: s.Summary,
@@ -82,7 +82,15 @@ func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.
 	run.Warnings = nil // they would only repeat the finding
 	example := k.outcomeOf(result, f, dir)
 	f.Triggers = []huntfolder.Trigger{k.triggerOf(example)}
-	return k.add(f, p, example, blame.Since)
+	explained := k.explainedBy(s, f.Triggers[0])
+	f.Rounds, err = k.runsOf(explained)
+	if err != nil {
+		return err
+	}
+	if err := k.add(f, p, example, blame.Since); err != nil {
+		return err
+	}
+	return k.drop(explained)
 }
 
 // add keeps and announces a new failure. If it has only one fault, it needs no shrinking.

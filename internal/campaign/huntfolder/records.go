@@ -143,6 +143,7 @@ type Failure struct {
 	InVain       int       `json:"in_vain,omitempty"` // further runs of this cause that were shrunk, and showed no other bug
 
 	Sightings []known.Sighting `json:"sightings,omitempty"` // of its first run
+	Rounds    []int            `json:"rounds,omitempty"`    // the runs that have failed with the fault of Item before that was named
 }
 
 // Example is a scenario that has failed.

@@ -69,12 +69,14 @@ func (r *Run) CountUnder(f Failure) {
 	r.Cause = f.Cause
 }
 
-// claimFirstRuns gives each failure that was set apart its first run, which was recorded before the shrinking.
+// claimFirstRuns gives each failure that was set apart its first run, which was recorded before the shrinking. A named fault also gets its rounds.
 func claimFirstRuns(runs []Run, failures []Failure) {
 	for _, f := range failures {
 		isApart := f.Divisible() && f.WithoutFault != ""
 		for i, r := range runs {
-			if isApart && r.Number == f.Run && strings.HasPrefix(r.Cause, f.WithoutFault) {
+			isFirst := isApart && r.Number == f.Run && strings.HasPrefix(r.Cause, f.WithoutFault)
+			isRound := r.Cause != "" && slices.Contains(f.Rounds, r.Number)
+			if isFirst || isRound {
 				runs[i].CountUnder(f)
 			}
 		}

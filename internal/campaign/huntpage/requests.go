@@ -104,6 +104,10 @@ func (h *Hunt) requestCounts() string {
 	if counts[untried] > 0 && h.Checklist != nil && h.Checklist.Count(listed.Untried) == 0 { // a search has more of them than its list
 		rest = "left to the search after the checklist"
 	}
-	return fmt.Sprintf("%s at requests: %s survived, %s failed, %s undecided, %s %s", count(len(h.Requests), "possible fault"),
-		digits(counts[survived]), digits(counts[failed]), digits(counts[undecided]), digits(counts[untried]), rest)
+	blamed := digits(counts[failed]) + " failed"
+	if counts[failed] == 0 && len(h.Failures) > 0 { // it has other faults, or is not shrunk yet
+		blamed = "none blamed for a failure"
+	}
+	return fmt.Sprintf("%s at requests: %s survived, %s, %s undecided, %s %s", count(len(h.Requests), "possible fault"),
+		digits(counts[survived]), blamed, digits(counts[undecided]), digits(counts[untried]), rest)
 }

@@ -31,7 +31,7 @@ func newChecklistCommand() *cobra.Command {
 	flags.BoolVar(&f.First, "first", false, "end with the first finding")
 	flags.StringVar(&f.Dir, "dir", "", "folder for the results; a list that is in it is continued (default: a new one in "+launch.DefaultOut+")")
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+
-		"kill, stop, power, request, or one fault at requests, such as lose-reply; the output names those that the list lacks")
+		"a fault as the output prints it, such as reply-lost or restart, or request for all at requests; the output names those that the list lacks")
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the faults")
 	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of systems at the same time; without this flag, up to three times as many while the host is idle")
 	addKnownFindings(cmd, &f.Choices)

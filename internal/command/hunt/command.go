@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
@@ -35,6 +36,8 @@ type Command struct {
 	Flags  *pflag.FlagSet // the command line, which other commands repeat
 	Stdout io.Writer
 
+	kinds    []string  // the values of --faults, as [draw.Choose] takes them
+	named    []string  // those that the user expects in a list
 	end      time.Time // of the whole command; zero: none
 	launcher *launch.Launcher
 }
@@ -51,11 +54,15 @@ func (f *Command) options() (campaign.Options, error) {
 	if f.isChecklist {
 		choices = survey.Choices
 	}
-	var err error
-	if o.Drawer.Without, err = draw.Choose(f.Faults); err != nil {
-		return o, shell.Usage("--faults: %w: choose from %s; write -KIND to exclude one, or +KIND to add one", err, choices)
+	err := f.readFaults()
+	if err != nil {
+		return o, err
 	}
-	o.Drawer.Asked = draw.Asked(f.Faults)
+	if o.Drawer.Without, err = draw.Choose(f.kinds); err != nil {
+		return o, shell.Usage("--faults: %w: write a fault as a checklist prints it, such as reply-lost, or choose from %s; "+
+			"write -KIND to exclude one, or +KIND to add one", err, choices)
+	}
+	o.Drawer.Asked = draw.Asked(f.kinds)
 	if o.Stop, err = f.readDeadline(); err != nil {
 		return o, err
 	}
@@ -81,6 +88,19 @@ func (f *Command) options() (campaign.Options, error) {
 		return o, shell.Usage("--on slurm needs --jobs from 1 to %d, and chooses the shards itself", maxJobs)
 	}
 	return o, nil
+}
+
+// readFaults translates the titles of faults among the values of --faults.
+func (f *Command) readFaults() error {
+	for _, value := range f.Faults {
+		kinds, err := listed.KindsOf(value)
+		if err != nil {
+			return shell.Usage("--faults: %w", err)
+		}
+		f.kinds = append(f.kinds, kinds...)
+		f.named = append(f.named, draw.Named(kinds[:1])...)
+	}
+	return nil
 }
 
 // share returns the two numbers of --shard.

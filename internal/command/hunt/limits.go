@@ -58,7 +58,7 @@ func (f *Command) inTime(ctx context.Context, c *campaign.Campaign, works []camp
 // checkFaults refuses a value of --faults that names a kind which plans cannot have, or that leaves none.
 func (f *Command) checkFaults(d draw.Drawer) error {
 	kinds, unavailable := d.Faults()
-	for _, kind := range f.Faults {
+	for _, kind := range f.kinds {
 		if why := unavailable[draw.KindNeededBy(kind)]; why != "" {
 			return shell.Usage("--faults %s: this hunt cannot have it: %s: remove it from the list", kind, why)
 		}

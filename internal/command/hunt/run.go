@@ -123,7 +123,7 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 	if err != nil {
 		return "", err
 	}
-	works, err := f.works(c, checklist.Options{Named: draw.Named(f.Faults), Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged})
+	works, err := f.works(c, checklist.Options{Named: f.named, Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged})
 	if err != nil {
 		return "", err
 	}

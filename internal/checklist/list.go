@@ -154,6 +154,7 @@ func (l *List) makeList(selection runfolder.Selection) error {
 			own = append(own, f)
 		} else {
 			l.stored.OfOthers = append(l.stored.OfOthers, f.Name())
+			l.stored.Others = append(l.stored.Others, f)
 		}
 	}
 	suite := l.c.Knowledge.SuiteTime

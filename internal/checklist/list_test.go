@@ -196,9 +196,31 @@ func TestList_ShardsShareTheFaults(t *testing.T) {
 	if err := other.SaveChecklist(huntfolder.Checklist{}); err != nil {
 		t.Fatal(err)
 	}
-	h = wantList(t, merged(t, t.TempDir(), one, other), check.Pass, listed.Untried)
+	own, err := one.Checklist()
+	if err != nil {
+		t.Fatal(err)
+	}
+	both := merged(t, t.TempDir(), one, other)
+	h = wantList(t, both, check.Unknown, listed.Untried, slices.Sorted(slices.Values(own.OfOthers))...)
 	if len(h.Notes) != 1 || !strings.Contains(h.Notes[0], "none has tried") {
 		t.Errorf("one shard has seen no request, and the notes are %q", h.Notes)
+	}
+	if err := both.Undivide(""); err != nil {
+		t.Fatal(err)
+	}
+	world{}.call(t, both)
+	if h := wantList(t, both, check.Pass, listed.Untried); h.Checklist.Count(listed.Survived) != whole {
+		t.Errorf("of %d faults, the continued merge has %+v", whole, h.Checklist)
+	}
+
+	own.Others = nil // as in an older folder
+	if err := one.SaveChecklist(*own); err != nil {
+		t.Fatal(err)
+	}
+	both = merged(t, t.TempDir(), one, other)
+	wantList(t, both, check.Unknown, listed.Untried)
+	if err := both.Undivide(""); err == nil {
+		t.Error("a list is continued that cannot get all its faults")
 	}
 }
 

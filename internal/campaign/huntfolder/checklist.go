@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"time"
 
@@ -31,8 +32,9 @@ type Checklist struct {
 	// Start is how long the system needs until the first fault, and Starts how long each service needs.
 	Start  time.Duration            `json:"start,omitempty"`
 	Starts map[string]time.Duration `json:"starts,omitempty"`
-	// OfOthers has the names of the faults that a shard has left to the others.
-	OfOthers []string `json:"of_others,omitempty"`
+	// OfOthers has the names of the faults that a shard has left to the others, and Others these faults. Older folders lack the latter.
+	OfOthers []string       `json:"of_others,omitempty"`
+	Others   []listed.Fault `json:"others,omitempty"`
 	// Seconds is how long all calls have taken, with their control runs and repeats.
 	Seconds float64 `json:"seconds,omitempty"`
 }
@@ -80,7 +82,16 @@ func (c *Checklist) with(other *Checklist) *Checklist {
 	}
 	union := &Checklist{Entries: slices.Clone(c.Entries), Rare: seen{}.add(slices.Concat(c.Rare, other.Rare))}
 	union.OfOthers = seen{}.add(slices.Concat(c.OfOthers, other.OfOthers))
+	names := seen{}
+	union.Others = slices.DeleteFunc(slices.Concat(c.Others, other.Others), func(f listed.Fault) bool { return names.add([]string{f.Name()}) == nil })
 	union.Unseen = blindspot.Union(c.Unseen, other.Unseen)
+	union.Tests = seen{}.add(slices.Concat(c.Tests, other.Tests))
+	union.Pass = max(c.Pass, other.Pass)
+	union.OneTest = max(c.OneTest, other.OneTest)
+	union.Start = max(c.Start, other.Start)
+	union.Starts = map[string]time.Duration{}
+	maps.Copy(union.Starts, other.Starts)
+	maps.Copy(union.Starts, c.Starts)
 	places := c.places()
 	for _, e := range other.Entries {
 		if i, found := places[e.Name()]; !found {
@@ -109,22 +120,6 @@ func gravity(e listed.Result) int {
 	return 2 * slices.Index(listed.Standings(), e.Standing)
 }
 
-// notesOfList names the faults that only other shards than their own have listed. Each shard learns the requests from its own run.
-func (s *Summary) notesOfList(m Manifest) []string {
-	if s.Checklist == nil || m.Shard != 0 || len(s.Missing) > 0 {
-		return nil
-	}
-	places := s.Checklist.places()
-	lost := slices.DeleteFunc(slices.Clone(s.Checklist.OfOthers), func(name string) bool {
-		_, found := places[name]
-		return found
-	})
-	if len(lost) == 0 {
-		return nil
-	}
-	return []string{"the shards have seen different requests, so none has tried " + some(lost)}
-}
-
 // doubtsOfList returns why a list keeps its hunt from passing. If there is nothing but the list, all of it must have been survived.
 func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 	c := s.Checklist
@@ -147,6 +142,9 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 		all = append(all, "there is no fault to try: "+c.whyEmpty(m))
 	case untried > 0:
 		all = append(all, fmt.Sprintf("%d of %s %s not yet tried", untried, plural.Count(c.Size(), "fault"), plural.Agree(untried, "is", "are")))
+	}
+	if m.IsChecklist && s.hasAllShards(m) && len(c.lacking()) > 0 {
+		all = append(all, lacksOnlyNames(c.lacking()))
 	}
 	if m.IsChecklist && unjudged > 0 {
 		all = append(all, fmt.Sprintf("%d of %s could not be made or judged", unjudged, plural.Count(c.Size(), "fault")))

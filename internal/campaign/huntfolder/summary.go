@@ -117,7 +117,7 @@ func (f *Folder) Summary() (Summary, error) {
 	if err != nil {
 		return Summary{}, err
 	}
-	s.Notes = append(s.Notes, s.notesOfList(m)...)
+	s.completeList(m)
 	s.Checklist.addTo(s.Requests)
 	s.Warnings = s.Checklist.withoutAttributed(f.groupWarnings(runs))
 	s.compareWithAccepted(m, runs)

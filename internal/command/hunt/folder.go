@@ -139,6 +139,10 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 		if o.Digest != m.Digest && f.beganInRelease(o, d.System, name) {
 			o.Digest = m.Digest
 		}
+		isMerged := o.Shard == 0
+		if isMerged && o.IsChecklist && m.Shards == 1 { // see huntfolder.Folder.Undivide
+			o.Shard, o.Shards = 1, 1
+		}
 		difference := o.Difference(m)
 		if o.Shard != m.Shard {
 			difference = cmp.Or(difference, "the shards differ")

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
@@ -19,14 +21,43 @@ func Merge(dirs []string, into string, out, warnings io.Writer) (check.Verdict, 
 		return "", err
 	}
 	if into != "" { // it may have files of the user, so git must go on seeing it
-		return mergeHunts(out, into, inputs, "")
+		return mergeAndAdvise(out, into, inputs)
 	}
 	dir := launch.MergedFolder(inputs[0].Manifest.Seed)
-	verdict, err := mergeHunts(out, dir, inputs, "")
+	verdict, err := mergeAndAdvise(out, dir, inputs)
 	if err != nil {
 		return verdict, err
 	}
 	return verdict, runfolder.HideFromGit(dir)
+}
+
+// mergeAndAdvise also prints the command that continues a merged checklist, if that has faults left.
+func mergeAndAdvise(out io.Writer, dir string, inputs []*huntfolder.Folder) (check.Verdict, error) {
+	again := continuation(inputs, dir)
+	verdict, err := mergeHunts(out, dir, inputs, again)
+	if err != nil || verdict != check.Unknown || again == "" {
+		return verdict, err
+	}
+	merged, err := huntfolder.Open(dir)
+	if err != nil {
+		return verdict, err
+	}
+	s, err := merged.Summary()
+	if err == nil && s.Checklist != nil && s.Checklist.Count(listed.Untried) > 0 {
+		fmt.Fprintf(out, "to continue: %s\n", shell.Visible(again))
+	}
+	return verdict, err
+}
+
+// continuation turns the command of a checklist's shard into the one that continues the merge in dir. It returns "" for a hunt.
+func continuation(inputs []*huntfolder.Folder, dir string) string {
+	m := inputs[0].Manifest
+	end := max(strings.LastIndex(m.Again, " --dir="), strings.LastIndex(m.Again, " '--dir=")) // see Command.again
+	if !m.IsChecklist || end < 0 {
+		return ""
+	}
+	whole := strings.Replace(m.Again[:end], fmt.Sprintf(" --shard=%d/%d", m.Shard, m.Shards), "", 1)
+	return whole + " " + shell.Quote("--dir="+dir)
 }
 
 // findHunts opens the hunts in and below some folders. A folder without one is only a warning while there are others, because a shard

@@ -78,6 +78,11 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 		return "", shell.Usage("%w", err)
 	}
 	defer unlock()
+	if o.Folder.Manifest.Shard == 0 {
+		if err := o.Folder.Undivide(f.again()); err != nil {
+			return "", shell.Usage("%w", err)
+		}
+	}
 	if err := errors.Join(o.Folder.SetSearch(huntfolder.Search{Planned: f.For.Seconds()}), o.Folder.SetKnown(f.Known)); err != nil {
 		return "", err
 	}

@@ -14,7 +14,7 @@ var stamp string
 
 // Build names the source of a program.
 type Build struct {
-	Version  string // the commit's tag, or the last release with a plus sign and the commit; it ends in +dirty if there were uncommitted changes
+	Version  string // the commit's tag, or a pseudo-version after the last release; it ends in +dirty if there were uncommitted changes
 	Revision string // the commit's hash
 }
 

@@ -59,7 +59,7 @@ func (f *Command) options() (campaign.Options, error) {
 		return o, err
 	}
 	if o.Drawer.Without, err = draw.Choose(f.kinds); err != nil {
-		return o, shell.Usage("--faults: %w: write a fault as a checklist prints it, such as reply-lost, or choose from %s; "+
+		return o, shell.Usage("--faults: %w: choose from %s; or write a fault as a checklist prints it, such as reply-lost; "+
 			"write -KIND to exclude one, or +KIND to add one", err, choices)
 	}
 	o.Drawer.Asked = draw.Asked(f.kinds)

@@ -108,6 +108,7 @@ func TestImage(t *testing.T) {
 		"guards the kernel": guardsTheKernel, "stays in its root": staysInItsRoot, "fills from any image": fillsFromAnyImage,
 		"shares a disk": sharesADisk, "loses data in an overlay": losesDataInAnOverlay, "tells data from other files": tellsDataFromOtherFiles,
 		"watches guests": watchesGuests, "shares nested paths": sharesNestedPaths, "shares between users": sharesBetweenUsers,
+		"writes on the way to its folder": writesOnTheWay,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, c) })
 	}
@@ -162,6 +163,23 @@ func switchesUsers(t *testing.T, c containers) {
 	}
 	h := c.host(t, system.Container{Volumes: []string{"/new"}})
 	wantOutput(t, h, host.Command{}, `chown db /new && exec setpriv --reuid=db --regid=db --init-groups sh -ec ': >/new/a >/data/a; id -u >/dev/stdout'`, "999")
+}
+
+// The path of the node's folder does not exist under Docker, so it must not take a place that the container could use.
+func writesOnTheWay(t *testing.T, c containers) {
+	if err := ids.Missing(); err != nil {
+		t.Skipf("needs a range of ids: %v", err)
+	}
+	for _, temp := range []struct {
+		mode  int64
+		owner int
+		want  string
+	}{{0o1777, 0, "written"}, {0o755, 999, "written"}, {0o755, 0, "refused"}} {
+		entries := []imagetest.Entry{imagetest.Folder(strings.Trim(os.TempDir(), "/"), temp.mode, temp.owner)}
+		c.image = unpack(t, v1.Config{Env: []string{"PATH=/bin"}}, imagetest.Programs(t, "sh", "mkdir"), entries)
+		h := c.host(t, system.Container{User: "999"})
+		wantOutput(t, h, host.Command{}, "mkdir "+filepath.Dir(h.Place().Dir)+"/cache 2>/dev/null && echo written || echo refused", temp.want)
+	}
 }
 
 func losesDataInVolumes(t *testing.T, c containers) {

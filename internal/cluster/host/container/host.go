@@ -172,6 +172,11 @@ func (h *Host) mountAll() (v view, err error) {
 		if _, err := os.Lstat(one.Source); err != nil { // the node has never started, or was wiped
 			continue
 		}
+		if one.isOfHarness {
+			if err := h.makeWay(v.file(path.Dir(one.Target))); err != nil {
+				return nil, fmt.Errorf("make the way to %s: %w", one.Target, err)
+			}
+		}
 		if v, err = v.with(one.mount); err != nil {
 			return nil, fmt.Errorf("the volume %s: %w", one.Target, err)
 		}

@@ -34,6 +34,7 @@ type volume struct {
 	inMemory bool    // Source is emptied at each start of the main process
 
 	isAnonymous bool // it has neither a name nor a host path
+	isOfHarness bool // Docker would have neither it nor the folders that lead to it
 }
 
 // isWritable reports whether the container can change files on a disk through this mount.
@@ -60,9 +61,9 @@ func (h *Host) planVolumes(c Config) error {
 			given = append(given, system.Volume{Target: target})
 		}
 	}
-	h.volumes = []volume{{mount: mount{Source: h.Place().Dir, Target: h.Place().Dir}}}
+	h.volumes = []volume{{mount: mount{Source: h.Place().Dir, Target: h.Place().Dir}, isOfHarness: true}}
 	if c.Shared != "" {
-		h.volumes = append(h.volumes, volume{mount: mount{Source: c.Shared, Target: c.Shared}})
+		h.volumes = append(h.volumes, volume{mount: mount{Source: c.Shared, Target: c.Shared}, isOfHarness: true})
 	}
 	for _, v := range given {
 		planned, err := h.planVolume(c, v)

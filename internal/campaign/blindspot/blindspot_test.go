@@ -33,6 +33,8 @@ func command(name string) request.Record {
 func TestTraffic(t *testing.T) {
 	migration := post("api", "db", 0)
 	migration.Phase = request.Starting
+	message := turn(false)
+	message.WebSocket = true
 	for name, c := range map[string]struct {
 		more []request.Record
 		want Set
@@ -40,6 +42,7 @@ func TestTraffic(t *testing.T) {
 		"all is read":             {[]request.Record{post("api", "db", 2)}, Set{}},
 		"TLS after a prelude":     {[]request.Record{turn(false), turn(true), turn(false)}, Set{Encrypted: {"api → db:80"}}},
 		"another protocol":        {[]request.Record{turn(false)}, Set{Unknown: {"api → db:80"}}},
+		"a WebSocket":             {[]request.Record{message}, Set{WebSocket: {"api → db:80"}}},
 		"a Unix socket":           {nil, Set{Uncalled: {"db"}}},
 		"only a migration":        {[]request.Record{migration}, Set{Uncalled: {"db"}}},
 		"a worker":                {[]request.Record{post("db", "api", 50)}, Set{}},

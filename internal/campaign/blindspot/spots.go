@@ -9,6 +9,7 @@ type Kind string
 const (
 	Encrypted    Kind = "tls"
 	Unknown      Kind = "unknown-protocol"
+	WebSocket    Kind = "websocket"
 	Subscribed   Kind = "subscription"
 	Uncalled     Kind = "no-request"
 	Rare         Kind = "rare"
@@ -35,6 +36,7 @@ func wordings() []Spot {
 	return []Spot{
 		{Kind: Encrypted, What: "requests under TLS", Remedy: "Their writes cannot be told apart, so turn TLS off on these links"},
 		{Kind: Unknown, What: "requests in an unknown protocol", Remedy: "Their writes cannot be told apart, so turn any compression off, or add a hunt"},
+		{Kind: WebSocket, What: "messages on WebSockets", Remedy: "They are not read, so let a test make each write over HTTP too"},
 		{Kind: Subscribed, What: "subscriptions in Redis", Remedy: "Nothing after a SUBSCRIBE is read, so keep writes on other connections, as most clients do"},
 		{Kind: Uncalled, What: "services to which no request was seen", Remedy: "Let a test use them, over TCP and by their names, not through a Unix socket or localhost"},
 		{Kind: Rare, What: "effects that were too rare", Remedy: "Let each run of the tests cause them"},

@@ -30,14 +30,14 @@ type Traffic struct {
 	calls     []span
 
 	hasSubscribed map[int]bool // by the number of the connection
-	subscriptions Set
+	streams       Set          // the connections that are not read after their first request
 }
 
 // NewTraffic takes a function that gives the service of a node.
 func NewTraffic(serviceOf func(node string) string) *Traffic {
 	return &Traffic{
 		serviceOf: serviceOf, unread: map[string]bool{}, isReached: map[string]bool{}, sent: map[string][]span{},
-		hasSubscribed: map[int]bool{}, subscriptions: Set{},
+		hasSubscribed: map[int]bool{}, streams: Set{},
 	}
 }
 
@@ -68,9 +68,11 @@ func (t *Traffic) noteUnread(link string, r request.Record) {
 	switch {
 	case r.Protocol == request.Keyed && strings.HasSuffix(command, "SUBSCRIBE"):
 		t.hasSubscribed[r.Connection] = true
+	case r.WebSocket:
+		t.streams.Add(WebSocket, link)
 	case !r.IsTurn():
 	case t.hasSubscribed[r.Connection]:
-		t.subscriptions.Add(Subscribed, link)
+		t.streams.Add(Subscribed, link)
 	case r.Encrypted, r.Phase != request.Starting: // a probe for readiness may send anything
 		t.unread[link] = t.unread[link] || r.Encrypted
 	}
@@ -78,7 +80,7 @@ func (t *Traffic) noteUnread(link string, r request.Record) {
 
 // Set returns the links and services that are not covered. "completed" has the services that have ended by themselves.
 func (t *Traffic) Set(roles []system.Role, completed []string) Set {
-	s := Union(t.subscriptions)
+	s := Union(t.streams)
 	for link, isEncrypted := range t.unread {
 		if isEncrypted {
 			s.Add(Encrypted, link)

@@ -77,6 +77,7 @@ type Record struct {
 	Lone bool `json:"lone,omitempty"`
 
 	Encrypted bool `json:"encrypted,omitempty"` // it is a turn under TLS
+	WebSocket bool `json:"websocket,omitempty"` // it is the handshake of one, or a turn after that
 
 	// Behind is how long the caller had waited in silence for an earlier reply on this connection, if that was long.
 	Behind time.Duration `json:"behind,omitempty"`

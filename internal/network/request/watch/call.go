@@ -29,7 +29,8 @@ type call struct {
 	begun                bool   // its reply
 	isLeft               bool   // see connection.leaveStreams
 	givenUp              bool   // see Watcher.GivenUp
-	lastMoment           int    // its index among those of its segment
+	asksForWebSocket     bool
+	lastMoment           int // its index among those of its segment
 	cut                  cut
 	step                 request.Step
 }
@@ -86,6 +87,7 @@ func (c *connection) newCall(name string) *call {
 	one := &call{on: c, requestEnd: c.requests.sent}
 	one.Kind = request.Kind{From: c.flow.From, To: c.flow.To, Port: c.flow.ToPort, Protocol: c.protocol, Name: shortened(name)}
 	one.Connection = c.number
+	one.WebSocket = c.isWebSocket
 	one.Sent = c.watcher.now()
 	one.Connecting = c.handshake
 	c.handshake = 0
@@ -153,8 +155,9 @@ func (one *call) writes() request.Names {
 	return one.step.Writes()
 }
 
-// Keeps ignores the requests between services, which the harness never repeats.
+// Keeps does not keep the requests between services, which the harness never repeats.
 func (one *call) Keeps(head *http.Request) {
+	one.asksForWebSocket = asksForWebSocket(head)
 	if one.From == record.Clients {
 		one.Content.Keeps(head)
 	}
@@ -284,6 +287,10 @@ func (one *call) End(outcome request.Outcome, status string) {
 	if outcome != request.OK && outcome != request.Error {
 		one.report()
 		return
+	}
+	if one.asksForWebSocket && status == switchingProtocols {
+		one.WebSocket = true
+		c.isWebSocket = true
 	}
 	if !one.IsTurn() { // no commit can be seen any more
 		c.transactions.Answer(one.step, &one.Record)

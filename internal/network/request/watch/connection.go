@@ -25,6 +25,7 @@ type connection struct {
 	tls                      *encrypted  // nil without TLS
 	formerTurn               *formerTurn // nil unless the protocol is [request.FormerlyTurns]
 	spoken                   bool        // a side has sent data
+	isWebSocket              bool
 
 	open       map[*call]bool // without a reply
 	replied    []*call        // whose replies are not acknowledged, in order
@@ -104,6 +105,7 @@ func (c *connection) take(data []byte, d *direction) {
 	case data == nil && byCaller:
 		c.callerLeaves()
 	case data == nil, c.takeTLS(data, byCaller):
+	case c.isWebSocket && isControlFrame(data, byCaller):
 	case byCaller:
 		c.turn = c.addTo(c.turn, len(data))
 	case c.turn != nil:

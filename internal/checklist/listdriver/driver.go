@@ -83,6 +83,9 @@ func (d *Driver) faults() (all []listed.Fault) {
 func (d *Driver) Entries() (all []listed.Result) {
 	for _, e := range d.entries {
 		stored := e.stored()
+		if e.isOpen() && d.mayLoseTick(e) { // the next call knows nothing of that search
+			stored.Attempts = nil
+		}
 		if e.Standing == listed.Warned {
 			stored.Cause = cmp.Or(d.causeRepeatedBy(e), e.Cause)
 		}
@@ -108,7 +111,8 @@ func (d *Driver) GiveUp(kind listed.Kind, why string) {
 func (d *Driver) update() {
 	d.leaveOutSequels()
 	for _, e := range d.entries {
-		if !e.isOpen() || !e.conclude() {
+		isHeld := d.mayLoseTick(e) && !slices.ContainsFunc(e.tasks, func(t *task) bool { return t.Standing == listed.Failed })
+		if !e.isOpen() || isHeld || !e.conclude() {
 			continue
 		}
 		var row []listed.Result

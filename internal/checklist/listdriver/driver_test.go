@@ -357,3 +357,36 @@ func TestDriver_KeepsEachCopyToOneTemplate(t *testing.T) {
 	}
 	w.finish().want(listed.Failed, items[3].Name())
 }
+
+func TestDriver_AWarningThatNoSingleFaultBringsBackTakesTheTicksOfItsRound(t *testing.T) {
+	o, items := optionsOf(t), lostReplies(4)
+	o.Copies = 1
+	o.Judged = func(row []listed.Result) {
+		if row[0].Standing != listed.Warned {
+			t.Errorf("%s was shown as %q", row[0].Name(), row[0].Standing)
+		}
+	}
+	traits := map[string]trait{items[1].Name(): warnsLate}
+	w := newWorld(t, o, items, traits)
+	for w.timesMade(items[1].Name()) == 0 && w.step() {
+	}
+	clear(traits)
+	w.finish().want(listed.Warned, items[0].Name(), items[1].Name(), items[2].Name(), items[3].Name())
+}
+
+func TestDriver_AnInterruptedSearchForAWarningLeavesNoTick(t *testing.T) {
+	o, items := optionsOf(t), lostReplies(4)
+	o.Copies = 1
+	w := newWorld(t, o, items, map[string]trait{items[3].Name(): warnsLate})
+	for !w.entries[0].tasks[0].hasSurvived() && w.step() {
+	}
+	if stored := w.Entries()[0]; len(stored.Attempts) > 0 {
+		t.Errorf("after a crash, the next call would take over %+v", stored.Attempts)
+	}
+	w.interrupt()
+	for _, e := range w.Entries() {
+		if e.Standing == listed.Survived {
+			t.Errorf("%s has its tick", e.Name())
+		}
+	}
+}

@@ -170,6 +170,10 @@ func (d *Driver) closeUnexplained(s *search, isCutShort bool) (err error) {
 	r := s.round
 	var doubts []trial.Doubt
 	isWorthALook := s.hasFailed() || s.isOfWarning()
+	warning := ""
+	if s.isOfWarning() {
+		warning = s.text + remark
+	}
 	for _, f := range r.checks.Findings {
 		if s.hasFailed() || !runfolder.IsDoubt(f) || judge.BlamesHost(f.Excuse) {
 			continue
@@ -184,15 +188,33 @@ func (d *Driver) closeUnexplained(s *search, isCutShort bool) (err error) {
 		case isCutShort && d.o.MayStayOpen: // a list says so itself, and can be continued
 			doubts = append(doubts, doubt)
 		case len(d.news(s.symptoms)) > 0 && len(s.tasks) > 1:
-			text := phrase.Cut(f.Summary, longestText-2*len(remark)) + remark
-			r.checks.Warnings = slices.Insert(r.checks.Warnings, 0, runfolder.Warning{Check: f.Check, Text: text, When: f.When})
+			w := runfolder.Warning{Check: f.Check, Text: phrase.Cut(f.Summary, longestText-2*len(remark)) + remark, When: f.When}
+			r.checks.Warnings = slices.Insert(r.checks.Warnings, 0, w)
+			warning = textOf(w)
 		}
 	}
-	hasSurvivedAlone := len(s.tasks) == 1 && s.tasks[0].Standing == listed.Survived
+	hasSurvivedAlone := len(s.tasks) == 1 && s.tasks[0].hasSurvived()
 	if isWorthALook && hasSurvivedAlone && !r.hadWrongResult() {
 		err = r.warn(s.suspects[0], s.text+"; that did not recur on a new system")
 		r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, mayHaveFault)
+	} else if warning != "" {
+		s.takeTicks(warning)
 	}
 	d.explain(s.whole, s.symptoms, d.hasNewFailure(s))
 	return errors.Join(err, r.run.Record(r.checks, doubts))
+}
+
+// takeTicks gives a warning to each suspect that has survived since. Any of them may have caused it.
+func (s *search) takeTicks(warning string) {
+	for _, t := range s.tasks {
+		if t.hasSurvived() {
+			t.settle(listed.Result{Standing: listed.Warned, Text: warning})
+		}
+	}
+}
+
+// mayLoseTick reports whether a search may still end with a warning for a fault.
+func (d *Driver) mayLoseTick(e *entry) bool {
+	isOfEntry := func(t *task) bool { return t.entry == e && t.hasSurvived() }
+	return slices.ContainsFunc(d.searches, func(s *search) bool { return !s.hasFailed() && slices.ContainsFunc(s.tasks, isOfEntry) })
 }

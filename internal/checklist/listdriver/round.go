@@ -122,7 +122,9 @@ func (c *Copy) End(run Ended, look Look, timing Timing) error {
 	r.timing = timing
 	err := errors.Join(r.conclude(), d.closeSearches(false))
 	c.addFollowUps(look)
-	return errors.Join(err, d.closeSearches(false)) // a failed fault ends its other tasks
+	err = errors.Join(err, d.closeSearches(false)) // a failed fault ends its other tasks
+	d.update()
+	return err
 }
 
 func (r *round) conclude() error {

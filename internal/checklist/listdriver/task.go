@@ -206,6 +206,8 @@ func (t *task) cost(timing Timing) time.Duration {
 
 func (t *task) isOpen() bool { return t.Standing == listed.Untried && t.entry.isOpen() }
 
+func (t *task) hasSurvived() bool { return t.Standing == listed.Survived }
+
 func (t *task) isBusy() bool { return t.state != inNoRound }
 
 // isFree reports whether the task is in no round, and no suspect.

@@ -46,6 +46,11 @@ func tillLists() []tillList {
 		{"dropped-job,promised", "--faults lose --promises no-lost-writes", fail("the job is never done").saying(chargeLost)},
 		{"doubled-job", "--faults lose-reply", fail("polling does not excuse a double charge").saying(replyLost).saying(twice)},
 		{"time-limit", "--faults late-reply", pass("the runner ends the test before the service answers")},
+		{"open-breaker", "--faults lose,lose-reply", cleanPass("a later call meets a circuit breaker that is still open").saying("✓ reply lost")},
+		{"dead-pool", "--faults lose,lose-reply", cleanPass("a later call meets a dead connection of the pool").saying("✓ reply lost")},
+		{"graphql-error", "--faults lose,lose-reply", cleanPass("an error inside a 200 is an error").saying("✓ reply lost")},
+		{"double-gives-an-error", "--faults lose-reply", fail("a later call has read the double charge").saying(replyLost).saying("has not met the fault")},
+		{"browser-repeats", "--faults lose-reply", fail("both calls charge").saying("200 when it was sent again; the write was done twice")},
 		{"flaky", "--faults lose,lose-reply", pass("a test also fails without faults").saying("✓ not done")},
 	}
 }

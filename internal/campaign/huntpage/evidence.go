@@ -27,6 +27,9 @@ func evidenceOf(a listed.Attempt) evidenceRow {
 		return row
 	}
 	row.Answer = a.Evidence.Answer
+	if again := a.Evidence.AnswerToRepeat; again != "" {
+		row.Answer += ", and " + again + " when it was sent again"
+	}
 	row.Done = howOften(a.Evidence)
 	unnoticed := "none noticed"
 	if a.Test != "" {
@@ -89,10 +92,14 @@ func (c listCell) Facts() string {
 		return ""
 	}
 	row := evidenceOf(c.Attempts[at])
+	done := "the write was done"
+	if !c.Attempts[at].Evidence.IsWrite {
+		done = "the read was answered"
+	}
 	var parts []string
-	for _, fact := range [][2]string{{"call", row.Call}, {"answer", row.Answer}, {"effect done", row.Done}} {
+	for _, fact := range [][2]string{{"call:", row.Call}, {"answer:", row.Answer}, {done, row.Done}} {
 		if fact[1] != "" {
-			parts = append(parts, fact[0]+": "+fact[1])
+			parts = append(parts, fact[0]+" "+fact[1])
 		}
 	}
 	return line(strings.Join(parts, "; "))

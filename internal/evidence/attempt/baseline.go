@@ -82,6 +82,11 @@ func (b *Baseline) learnJobs(t *Traffic, writes []Call) {
 // Calls returns how many one run makes.
 func (b *Baseline) Calls() int { return b.last.Calls() }
 
+// HasReadableCall reports whether the harness understands any request of the suite.
+func (b *Baseline) HasReadableCall() bool {
+	return slices.ContainsFunc(b.last.calls, func(c Call) bool { return !c.Opaque && !c.Prepares })
+}
+
 // HasJobs reports whether effects follow the suite's writes in the background.
 func (b *Baseline) HasJobs() bool { return len(b.jobs) > 0 }
 

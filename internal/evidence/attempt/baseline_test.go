@@ -11,7 +11,8 @@ import (
 )
 
 // trafficOf reads a run with one word for each second. "POST=201" is a call, which takes a second more for each "~". "pay" is a write within
-// the last call, and "&mail" one in the background. "!" marks the one that is hit, and "-" one that is not done.
+// the last call, and "&mail" one in the background. "!" marks the one that is hit, and "-" one that gets no reply. "get" is a read, "log" goes
+// to another service, and the call "WS" cannot be read.
 func trafficOf(story string, now int64) (_ *Traffic, hit request.Hit) {
 	var t Traffic
 	var call int64
@@ -21,14 +22,22 @@ func trafficOf(story string, now int64) (_ *Traffic, hit request.Hit) {
 		if isCall {
 			call = now
 			r := suite.Request{Name: name, Answer: answer, Writes: name != "GET", Refused: answer >= "500", Sent: now}
+			r.Opaque = name == "WS"
 			r.Ended = now + int64(time.Second)*int64(1+strings.Count(word, "~"))
 			if answer >= "400" {
 				r.Error = answer
 			}
-			t.AddCall(Call{Request: r, Sum: 1})
+			t.AddCall(Call{Request: r, Sum: 1, Asked: []request.Token{1}})
 			continue
 		}
-		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Ended: now, Writes: true, IsDone: !strings.Contains(word, "-")}
+		w := Work{Route: Route{"api", "db", name}, Call: call, Sent: now, Ended: now, Writes: name != "get", IsDone: !strings.Contains(word, "-")}
+		w.IsCommitted = w.Writes
+		if !w.IsDone {
+			w.Trouble = Unanswered
+		}
+		if name == "log" {
+			w.To = "logs"
+		}
 		if strings.Contains(word, "&") {
 			w.Call = request.NoCall
 		}
@@ -55,6 +64,8 @@ func TestBaseline_Compare(t *testing.T) {
 		return Evidence{Call: "POST", Answer: answer, Done: done, Usual: 1, IsWrite: true, IsMasked: isMasked}
 	}
 	once, failed, refusal := shows("201", 1, false), shows("503", 0, false), []string{"503"}
+	repeated := shows("503", 1, false)
+	repeated.AnswerToRepeat = "201"
 	for story, want := range map[string]Facts{
 		"GET=200 POST=201 pay PUT=500": {},
 		"GET=404 POST=201 pay":         {Rejection: "`GET` got 404"},
@@ -64,9 +75,10 @@ func TestBaseline_Compare(t *testing.T) {
 		"POST=503 !-pay":               {Evidence: failed, Refusals: refusal},
 		"POST=429 !-pay":               {Evidence: shows("429", 0, false), Refusals: []string{"429"}},
 		"POST=404 !-pay":               {Evidence: shows("404", 0, false), Rejection: "`POST` got 404"},
-		"POST=302 !-pay":               {Evidence: shows("302", 0, false), Rejection: "`POST` got 302"},
+		"POST=302 !-pay":               {Evidence: shows("302", 0, false), Rejection: "`POST` got a redirect"},
 		"POST=201 !pay GET=404":        {Evidence: once},
-		"POST=503 !-pay POST=201 pay":  {Evidence: failed, Refusals: refusal, IsOvercome: true, RepeatsWrite: true, Slowed: Delay{"POST", 2, time.Second}},
+		"POST=200 !-pay":               {Evidence: shows("200", 0, true), Rejection: "`POST` got 200 in place of 201"},
+		"POST=503 !-pay POST=201 pay":  {Evidence: repeated, Refusals: refusal, Repeated: "POST", Slowed: Delay{"POST", 2, time.Second}},
 		"GET=503 POST=201 !pay":        {Evidence: once, Refusals: refusal, IsDisturbed: true},
 		"POST=201~~ !pay GET=200~":     {Evidence: once, Slowed: Delay{Call: "POST", Nth: 1, Took: 4 * time.Second}},
 		"POST=201 &!pay &pay":          {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}, IsOfJob: true},

@@ -11,6 +11,8 @@ import (
 type Evidence struct {
 	Call   string `json:"call,omitempty"`   // that was hit; "": none, or one of several that were open
 	Answer string `json:"answer,omitempty"` // to that call: its status, "ok" or "no reply"
+	// AnswerToRepeat is set if the suite has sent that call again. Done then counts the work of both.
+	AnswerToRepeat string `json:"answer_to_repeat,omitempty"`
 	// Done is how often the callee has served the request for that call or job, and Usual how often it does without faults.
 	// Usual is 0 if they cannot be counted.
 	Done  int `json:"done,omitempty"`
@@ -22,6 +24,8 @@ type Evidence struct {
 	// IsMasked means that the call was answered as usual, although the services have not done the usual work.
 	IsMasked bool `json:"masked,omitempty"`
 }
+
+func (e Evidence) isDoubled() bool { return e.IsWrite && e.Usual > 0 && e.Done > e.Usual }
 
 // evidence returns that of a hit. "struck" is its call, and may be nil.
 func (b *Baseline) evidence(t *Traffic, hit request.Hit, struck *Call) (e Evidence) {

@@ -1,9 +1,7 @@
 package attempt
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"whitewater/internal/network/request"
@@ -15,62 +13,61 @@ const shortestDelay = 200 * time.Millisecond
 // mostRefusals bounds the record of a run.
 const mostRefusals = 20
 
+// meeting is a run of the suite with its fault, beside the baseline.
+type meeting struct {
+	*Baseline
+	t     *Traffic
+	hit   request.Hit // empty if the fault is at no single request
+	work  Work        // of that hit; may be empty
+	began int64
+}
+
 // Compare returns the facts of a run whose fault began at a moment. The hit is empty if that was at no request.
 func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
-	f := Facts{Missing: b.Missing(t), Slowed: b.slowed(t, began), IsOvercome: true, IsTangled: hit.Call == request.SeveralCalls}
-	var struck *Call
-	for i, c := range t.calls {
-		isStruck := c.Sent == hit.Call
-		if isStruck {
-			struck = &t.calls[i]
-			f.Nth = c.nth
-		}
-		switch {
-		case b.isUsual(t, c, isStruck):
-		case c.Refused || c.Answer == "429":
-			f.noteRefusal(c, t.calls[i+1:], began)
-		case isStruck, hit.Call <= request.NoCall && f.Rejection == "" && c.Ended >= began:
-			f.Rejection = fmt.Sprintf("`%s` got %s", c.Name, c.Answer)
-		}
-	}
-	f.IsOvercome = f.IsOvercome && len(f.Refusals) > 0
+	f := Facts{Missing: b.Missing(t), Slowed: b.slowed(t, began), IsTangled: hit.Call == request.SeveralCalls}
+	m := meeting{Baseline: b, t: t, began: began}
 	if hit.Then != "" && !hit.Then.WhileIdle() {
-		work := t.workOf(hit)
-		f.Evidence = b.evidence(t, hit, struck)
-		f.IsOfJob = hit.Call == request.NoCall || (struck != nil && struck.Error == "" && b.cameAgain(t, work, *struck))
-		f.WasDoneInTime = f.Evidence.Done > f.Evidence.Usual && b.wasDoneInTime(t, work)
-		f.Evidence.IsMasked = f.Evidence.IsMasked && (struck != nil || len(f.Refusals) == 0)
+		m.hit = hit
+		m.work = t.workOf(hit)
+		m.addEvidence(&f)
 	}
+	refused, others := m.errors(f)
+	if len(others) > 0 {
+		f.Unexplained = others[0].Error + ", although that call has not met the fault"
+	}
+	for _, c := range refused[:min(len(refused), mostRefusals)] {
+		f.Refusals = append(f.Refusals, c.Error)
+		f.IsDisturbed = f.IsDisturbed || c.Ended < began
+	}
+	f.Evidence.IsMasked = f.Evidence.IsMasked && (f.Evidence.Call != "" || len(refused) == 0)
+	f.Rejection = m.rejection()
+	if f.Rejection != "" && f.Evidence.isDoubled() {
+		f.MoreWork = []string{m.work.Route.String()}
+	}
+	m.addRepeat(&f, refused)
+	m.addNextRead(&f, refused)
+	f.IsUnreadApart = m.isUnreadApart()
 	return f
 }
 
-// isUsual reports whether a call was told of success, or has got what it gets without faults. A test may well expect a 500.
-func (b *Baseline) isUsual(t *Traffic, c Call, isStruck bool) bool {
-	promisesNothing := c.Answer == "202" || (len(c.Answer) == 3 && strings.HasPrefix(c.Answer, "3"))
-	if c.Error == "" && !promisesNothing {
-		return true
+func (m meeting) addEvidence(f *Facts) {
+	var struck *Call
+	if at := slices.IndexFunc(m.t.calls, func(c Call) bool { return c.Sent == m.hit.Call }); at >= 0 {
+		struck = &m.t.calls[at]
+		f.Nth = struck.nth
 	}
-	if before, found := b.last.counterpart(c); found && before.Answer == c.Answer {
-		return true
-	}
-	if isStruck && c.Error != "" {
-		return false
-	}
-	mayBePoll := !c.Refused && !c.Writes
-	usual := b.last.countLike(c)
-	return usual > 0 && (mayBePoll || t.countLike(c) <= usual)
+	f.Evidence = m.evidence(m.t, m.hit, struck)
+	isDoneLater := struck != nil && struck.Error == "" && m.cameAgain(m.t, m.work, *struck)
+	f.IsOfJob = m.hit.Call == request.NoCall || isDoneLater
+	f.WasDoneInTime = f.Evidence.Done > f.Evidence.Usual && m.wasDoneInTime(m.t, m.work)
 }
 
-func (f *Facts) noteRefusal(c Call, later []Call, began int64) {
-	if len(f.Refusals) < mostRefusals {
-		f.Refusals = append(f.Refusals, c.Error)
+// isHit reports whether the fault has hit a call, or may have: several can be open.
+func (m meeting) isHit(c Call) bool {
+	if m.hit.Call == request.SeveralCalls {
+		return !c.Opaque && !c.IsStream && c.isOpenAt(m.hit.Sent)
 	}
-	f.IsDisturbed = f.IsDisturbed || c.Ended < began
-	next := slices.IndexFunc(later, func(other Call) bool { return !other.Unsent })
-	isRepeated := next >= 0 && c.Sum != 0 && later[next].Name == c.Name && later[next].Sum == c.Sum
-	waitsToRepeat := c.Unsent && next >= 0 && len(f.Refusals) > 1
-	f.IsOvercome = f.IsOvercome && (isRepeated || waitsToRepeat)
-	f.RepeatsWrite = f.RepeatsWrite || (isRepeated && c.Writes)
+	return c.Sent == m.hit.Call
 }
 
 // slowed gives the call that was delayed most all the time that the calls have lost, because the limit of a test is for their sum.

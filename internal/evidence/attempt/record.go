@@ -1,6 +1,8 @@
 package attempt
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"whitewater/internal/evidence/suite"
@@ -53,15 +55,24 @@ type Run struct {
 // Facts are the differences between the requests of a run and those of the baseline.
 type Facts struct {
 	Evidence Evidence `json:"evidence,omitzero"`
-	// Refusals has a text for each call that got no reply, or one that blames the service.
+	// Refusals has a text for each call that got an error which the fault can explain: no reply, or one that blames the service.
 	Refusals []string `json:"refusals,omitempty"`
-	// IsDisturbed means that one of those came before the fault.
+	// Unexplained describes the first error that the fault's outage does not explain.
+	Unexplained string `json:"unexplained,omitempty"`
+	// IsDisturbed means that one of the refusals came before the fault.
 	IsDisturbed bool `json:"disturbed,omitempty"`
-	// IsOvercome means that the suite has repeated each of those calls at once, until it succeeded. RepeatsWrite means that one was a write.
-	IsOvercome   bool `json:"overcome,omitempty"`
-	RepeatsWrite bool `json:"repeats_write,omitempty"`
-	// Rejection describes an answer that is neither a refusal nor a success: that of the call that was hit or, without one, of any.
+	// Repeated names the first of those calls if the suite has sent each again until it succeeded. One must be a write, or the one that was hit.
+	Repeated string `json:"repeated,omitempty"`
+	// Rejection describes an answer that is neither an error nor the usual success, to a call that the fault has reached.
 	Rejection string `json:"rejection,omitempty"`
+	// MoreWork names the effects that such a call, with its repeats, has done more often than usual.
+	MoreWork []string `json:"more_work,omitempty"`
+	// NextRead is the read up to which the suite has gone on as usual, although a write that was hit has got an error.
+	// IsReadBack means that both have the same identifier. Otherwise the read may be the first of the next test.
+	NextRead   string `json:"next_read,omitempty"`
+	IsReadBack bool   `json:"read_back,omitempty"`
+	// IsUnreadApart means that the suite has sent data that cannot be read, but that the fault has not reached it.
+	IsUnreadApart bool `json:"unread_apart,omitempty"`
 	// Slowed is the call that the fault has delayed most, if a test can have noticed that.
 	Slowed Delay `json:"slowed,omitzero"`
 	// Nth says which of the calls with its name was hit.
@@ -76,6 +87,10 @@ type Facts struct {
 	Missing []string `json:"missing,omitempty"`
 	// Doubled names the effects that were done more often than usual, in a run that has failed.
 	Doubled []string `json:"doubled,omitempty"`
+
+	// Release 0.8 has stored these in place of Repeated and MoreWork.
+	FormerOvercome     bool `json:"overcome,omitempty"`
+	FormerRepeatsWrite bool `json:"repeats_write,omitempty"`
 }
 
 // Delay is the time that the nth call of a name has taken.
@@ -92,6 +107,29 @@ func (r Record) runsAs(role Role) (all []Run) {
 		}
 	}
 	return all
+}
+
+// withRuns returns a copy in which a function has changed each run.
+func (r Record) withRuns(change func(*Run)) Record {
+	r.Runs = slices.Clone(r.Runs)
+	for i := range r.Runs {
+		change(&r.Runs[i])
+	}
+	return r
+}
+
+// migrated returns a record of release 0.8 with today's facts.
+func (r Record) migrated() Record {
+	_, isHalfDone := r.Action.Clean()
+	return r.withRuns(func(run *Run) {
+		if !run.FormerOvercome || !run.FormerRepeatsWrite {
+			return
+		}
+		run.Repeated = cmp.Or(run.Evidence.Call, "a write")
+		if isHalfDone {
+			run.MoreWork = run.Doubled
+		}
+	})
 }
 
 // CalmTries returns the runs that no fault can have disturbed.

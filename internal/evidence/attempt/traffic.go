@@ -13,9 +13,17 @@ const mostRequests = 100_000
 // Call is a request of the suite.
 type Call struct {
 	suite.Request
-	Sum uint64 // equal for equal requests; 0: it has no identifier, so the next test may send just the same
-	nth int    // of the calls with its name
+	Sum      uint64          // equal for equal requests
+	Asked    []request.Token // its identifiers; without any, the next test may send just the same
+	Target   string          // the path to which it was redirected, without its values
+	Prepares bool            // see [request.Purpose]
+	IsLeft   bool            // the suite has stopped waiting for the end of its reply
+	IsStream bool            // that reply had begun
+
+	nth int // of the calls with its name
 }
+
+func (c Call) isOpenAt(when int64) bool { return c.Sent <= when && when <= c.Ended }
 
 // Route is the requests of one name between two services.
 type Route struct{ From, To, Name string }
@@ -33,7 +41,20 @@ type Work struct {
 	IsEmpty     bool // it has found nothing
 	// MayHaveChanged is also true of an empty reply that proves nothing, such as that of a script.
 	MayHaveChanged bool
+	IsCommitted    bool // no rollback can undo it
+	IsCall         bool
+	Trouble        Trouble
 }
+
+// Trouble is how a request of a service has failed.
+type Trouble int
+
+// The troubles. The zero value means none.
+const (
+	Rejected   Trouble = iota + 1 // its callee has answered with an error about the request or the data
+	Declined                      // its callee has said that it cannot work
+	Unanswered                    // it has got no reply
+)
 
 func (w Work) isEffect() bool { return w.Writes && w.IsDone && !w.IsEmpty }
 

@@ -7,7 +7,6 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/evidence/suite"
-	"whitewater/internal/network/request"
 )
 
 // Outcome is what an attempt has shown.
@@ -86,11 +85,9 @@ func (v Verdict) without(has func(suite.Failure) bool) Verdict {
 
 // Decide returns the verdict so far. "calm" has the suite's runs without faults from before the attempt.
 func (r Record) Decide(calm suite.Study) Verdict {
+	r, calm = r.migrated().withStableNames(calm)
 	calm = calm.With(r.CalmTries())
-	faulty := r.runsAs(Faulty)
-	if len(faulty) > 0 && faulty[0].mayHaveInherited() {
-		faulty = faulty[1:]
-	}
+	faulty := r.ownRuns()
 	if len(faulty) == 0 {
 		return Verdict{Outcome: Undecided, Needs: Faulty}
 	}
@@ -102,6 +99,31 @@ func (r Record) Decide(calm suite.Study) Verdict {
 		return explained
 	}
 	return r.byRecurrence(v, faulty[1:])
+}
+
+// ownRuns returns those with the fault that count.
+func (r Record) ownRuns() []Run {
+	faulty := r.runsAs(Faulty)
+	if len(faulty) > 0 && faulty[0].mayHaveInherited() {
+		return faulty[1:]
+	}
+	return faulty
+}
+
+// withStableNames takes a failure that has come again in another test, as under a random order or with random names.
+// In all runs, it then gets the name that it had first.
+func (r Record) withStableNames(calm suite.Study) (Record, suite.Study) {
+	faulty := r.ownRuns()
+	hasMoved := func(again Run) bool { return again.Hit && again.Try.HasMoved(faulty[0].Try.Failures) }
+	if !slices.ContainsFunc(faulty, hasMoved) {
+		return r, calm
+	}
+	first := faulty[0].Try.Failures
+	calm.Calm = slices.Clone(calm.Calm)
+	for i, t := range calm.Calm {
+		calm.Calm[i] = t.WithNamesOf(first)
+	}
+	return r.withRuns(func(run *Run) { run.Try = run.Try.WithNamesOf(first) }), calm
 }
 
 // WhyNoResult describes a run in which no test has passed or failed.
@@ -118,7 +140,7 @@ func (run Run) mayHaveInherited() bool {
 	return run.IsDisturbed || (!run.AfterPass && !run.Passed && !isExplained)
 }
 
-// atFirstSight returns Wrong or Odd for what further controls must bear out.
+// atFirstSight goes by what the client was told. It returns Wrong or Odd for what further controls must bear out.
 func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 	v := Verdict{Run: run, Failures: calm.Unusual(run.Try)}
 	wasKilled := !run.Passed && !run.Try.HasFailed()
@@ -131,92 +153,17 @@ func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 		return v.is(Odd, "so nothing has judged this fault")
 	case !wasKilled && len(v.Failures) == 0:
 		return v.is(Unnoticed, "")
-	case !run.Try.Legible:
+	case !run.Try.Legible && !run.IsUnreadApart:
 		return v.is(Unreadable, "")
-	case len(run.Refusals) > 0:
-		return r.afterRefusal(v, calm)
+	case len(run.Refusals) > 0 && run.Repeated == "":
+		return r.afterError(v, calm)
 	case wasKilled:
 		return v.lateOrLost()
-	case run.Rejection != "":
-		return v.is(Odd, run.Rejection+", which does not tell the client to try again")
+	case run.Repeated != "" || run.Rejection != "":
+		return r.afterOtherAnswer(v, calm)
 	}
-	return v.is(Wrong, "although no error stopped it")
+	return v.is(Wrong, cmp.Or(run.Unexplained, "although no error stopped it"))
 }
-
-// afterRefusal looks for a test that has gone on after its error.
-func (r Record) afterRefusal(all Verdict, calm suite.Study) Verdict {
-	const noControl = "no control could show whether it has only failed on its error"
-	run, reported := all.Run, all.is(Reported, "")
-	_, isHalfDone := r.Action.Clean()
-	v := all.without(func(f suite.Failure) bool { return calm.IsStoppedByError(run.Try, f, isHalfDone) })
-	controls := r.runsAs(Clean)
-	switch {
-	case len(v.Failures) == 0:
-		return reported
-	case !isHalfDone && run.IsOvercome && run.RepeatsWrite:
-		return v.is(Odd, "the suite had repeated a write that got an error")
-	case !isHalfDone && len(run.Refusals) == 1 && run.Nth > 0 && len(all.Failures) > 1:
-		return r.byRefusal(v, reported)
-	case !isHalfDone, r.Action.Kills() && !run.IsOvercome: // no control has the errors of a crash
-		return reported
-	case len(controls) == 0:
-		return v.is(Odd, noControl).needs(Clean)
-	case !controls[0].isWhole():
-		return v.is(Odd, noControl)
-	}
-	control := controls[0]
-	others := calm.Unusual(control.Try)
-	mayHitAnyTest := run.IsTangled && r.Test == ""
-	if (len(others) > 0 || mayHitAnyTest) && !slices.ContainsFunc(others, run.Try.HasTestOf) {
-		return byOtherTest(v.is(Odd, noControl), reported, control)
-	}
-	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
-	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
-		v = v.without(func(f suite.Failure) bool { return suite.Explains(control.Try, f) })
-	} else {
-		v = v.without(control.Try.HasTestOf)
-	}
-	mayBeStatus := func(f suite.Failure) bool { return suite.MayQuoteError(run.Try, f) && control.Try.HasTestOf(f) }
-	switch {
-	case len(v.Failures) == 0, run.endedOnOtherErrors(control):
-		return reported
-	case len(v.Failures) < len(all.Failures):
-		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
-	case len(v.without(mayBeStatus).Failures) == 0:
-		return v.is(Odd, "that may be only its error, but it fails elsewhere if no work is done: let it check the status first")
-	}
-	return v.is(Wrong, "but not if the request is lost before any work is done")
-}
-
-// byOtherTest takes a control whose error may have gone to another test, as happens among parallel ones. It can accuse nobody.
-func byOtherTest(v, reported Verdict, control Run) Verdict {
-	v = v.without(func(f suite.Failure) bool { return suite.IsInAnyTest(f, []suite.Try{control.Try}) })
-	if len(v.Failures) == 0 || v.Run.endedOnOtherErrors(control) {
-		return reported
-	}
-	return v
-}
-
-// endedOnOtherErrors reports whether a run may differ from its control only because other errors have stopped its tests.
-func (run Run) endedOnOtherErrors(control Run) bool {
-	return !slices.Equal(run.Refusals, control.Refusals) && !run.IsOvercome
-}
-
-// byRefusal tells a test that only depends on the one with the error from a test that has met what the failed call left behind.
-func (r Record) byRefusal(v, reported Verdict) Verdict {
-	controls := r.runsAs(Refused)
-	if len(controls) == 0 {
-		return reported.needs(Refused)
-	}
-	v = v.without(controls[0].Try.HasTestOf)
-	if len(v.Failures) == 0 || !controls[0].Hit || !controls[0].Try.HasFailed() {
-		return reported
-	}
-	return v.is(Odd, "another test got the error, and this one passes if that call does no work at all")
-}
-
-// isWhole reports whether a control has hit, and has ended by itself.
-func (run Run) isWhole() bool { return run.Hit && (run.Passed || run.Try.HasFailed()) }
 
 // byDelay takes the failures from v that mere slowness causes, too. It reports whether that decides the attempt, or a control is missing.
 func (r Record) byDelay(v *Verdict) (explained Verdict, isOver bool) {

@@ -15,7 +15,7 @@ func (run Run) with(f Facts) Run {
 	run.Facts = f
 	for _, text := range f.Refusals {
 		run.Try.Errors = append(run.Try.Errors, text)
-		if f.IsOvercome {
+		if f.Repeated != "" || f.FormerOvercome {
 			run.Try.Retried++
 		} else {
 			run.Try.Stops = append(run.Try.Stops, suite.Stop{Error: text, Refused: true})
@@ -58,6 +58,7 @@ func TestDecide_WithoutAnError(t *testing.T) {
 		"no test has run":         {of(lose, pass.but(func(r *Run) { r.Try.IsEmpty = true })), Odd, ""},
 		"no hit":                  {of(lose, unhit), Missed, ""},
 		"encrypted calls":         {of(lose, wrong.but(func(r *Run) { r.Try.Legible = false })), Unreadable, ""},
+		"others that are unread":  {of(lose, wrong.but(func(r *Run) { r.Try.Legible, r.IsUnreadApart = false, true }), wrong), Wrong, ""},
 		"wrong once":              {of(lose, wrong), Undecided, Faulty},
 		"wrong twice":             {of(lose, wrong, ran(Recovery), wrong), Wrong, ""},
 		"again without a hit":     {of(lose, wrong, unhit), Odd, Calm},
@@ -77,7 +78,7 @@ func TestDecide_AfterAnError(t *testing.T) {
 	const lose, loseReply = request.Lose, request.LoseReply
 	twice, quotes := suite.Failure{Test: "total", Assertion: "assert 2 == 1"}, suite.Failure{Test: "order", Assertion: "assert 503 == 201"}
 	refused := Facts{Refusals: []string{"`POST /orders` got 503"}}
-	overcome := Facts{Refusals: refused.Refusals, IsOvercome: true, RepeatsWrite: true}
+	overcome := Facts{Refusals: refused.Refusals, Repeated: "POST /orders", MoreWork: []string{"the charge"}}
 	wentOn, retried, both := ran(Faulty, twice).with(refused), ran(Faulty, twice).with(overcome), ran(Faulty, quotes, twice).with(refused)
 	clean, quoting := ran(Clean).with(refused), ran(Faulty, quotes).with(refused)
 	elsewhere := suite.Failure{Test: "order", Assertion: quotes.Assertion, Source: "assert status == 201"}
@@ -102,7 +103,54 @@ func TestDecide_AfterAnError(t *testing.T) {
 		"damage to the next test":   {of(lose, atCall, ran(Refused, quotes), atCall), Odd, ""},
 		"a crash":                   {of(request.KillCaller, wentOn), Reported, ""},
 		"a retry after a crash":     {of(request.KillCaller, retried, ran(Clean), retried), Wrong, ""},
-		"a retry after no work":     {of(lose, retried, retried), Odd, ""},
+	})
+}
+
+func TestDecide_ATestThatGoesOnAfterItsError(t *testing.T) {
+	missing, quotes := suite.Failure{Test: "save", Assertion: "0 == 1"}, suite.Failure{Test: "save", Assertion: "503 == 200"}
+	facts := Facts{Refusals: []string{"`PUT /a` got 503"}, NextRead: "GET /a"}
+	alone, named := ran(Faulty, missing).with(facts), ran(Faulty, quotes).with(facts)
+	amongOthers := alone.but(func(r *Run) { r.Try.Tests = 3 })
+	readsBack := amongOthers.but(func(r *Run) { r.IsReadBack = true })
+	wantDecisions(t, map[string]decision{
+		"the only test":           {of(request.Lose, alone, alone), Odd, ""},
+		"it reads its write back": {of(request.Lose, readsBack, readsBack), Odd, ""},
+		"after a crash":           {of(request.KillCaller, alone, alone), Odd, ""},
+		"the control fails too":   {of(request.LoseReply, alone, ran(Clean, missing).with(facts), alone), Odd, ""},
+		"it may be the next test": {of(request.Lose, amongOthers), Reported, ""},
+		"it names the error":      {of(request.Lose, named), Reported, ""},
+	})
+}
+
+func TestDecide_AfterAnotherAnswer(t *testing.T) {
+	const lose, loseReply = request.Lose, request.LoseReply
+	twice, errs, charge := suite.Failure{Test: "total", Assertion: "2 == 1"}, []string{"`POST /a` got 503"}, []string{"the charge"}
+	repeated := ran(Faulty, twice).with(Facts{Refusals: errs, Repeated: "POST /a"})
+	doubled := repeated.but(func(r *Run) { r.MoreWork = charge })
+	redirected := ran(Faulty, twice).with(Facts{Rejection: "a redirect", MoreWork: charge})
+	rerun := doubled.but(func(r *Run) { r.Try.Failures = []suite.Failure{{Test: "total", Assertion: "503 == 201"}} })
+	stored := ran(Faulty, twice).with(Facts{Refusals: errs, FormerOvercome: true, FormerRepeatsWrite: true, Doubled: charge})
+	wantDecisions(t, map[string]decision{
+		"the repeat is refused":   {of(loseReply, repeated, repeated), Odd, ""},
+		"it does the work again":  {of(loseReply, doubled, ran(Clean), doubled), Wrong, ""},
+		"without its control":     {of(loseReply, doubled), Odd, Clean},
+		"which fails too":         {of(loseReply, doubled, ran(Clean, twice), doubled), Odd, ""},
+		"an earlier step twice":   {of(lose, doubled, doubled), Wrong, ""},
+		"a runner has repeated":   {of(lose, rerun), Reported, ""},
+		"a redirect and a double": {of(loseReply, redirected, ran(Clean), redirected), Wrong, ""},
+		"as release 0.8 has it":   {of(loseReply, stored, ran(Clean), stored), Wrong, ""},
+		"there after no work":     {of(lose, stored, stored), Odd, ""},
+	})
+}
+
+func TestDecide_InARandomOrder(t *testing.T) {
+	in := func(role Role, test string) Run { return ran(role, suite.Failure{Test: test, Assertion: "2 == 1"}) }
+	slowed := in(Faulty, "a").with(Facts{Slowed: Delay{Call: "POST /orders"}})
+	wantDecisions(t, map[string]decision{
+		"it recurs in another test": {of(request.Lose, in(Faulty, "a"), in(Faulty, "b")), Wrong, ""},
+		"and without the fault":     {of(request.Lose, in(Faulty, "a"), in(Faulty, "b"), in(Calm, "c")), Unnoticed, ""},
+		"and with a mere delay":     {of(request.LateReply, slowed, in(SlowCall, "c"), in(Faulty, "b")), Late, ""},
+		"in a fixed order":          {of(request.Lose, in(Faulty, "a"), in(Faulty, "a"), in(Calm, "c")), Wrong, ""},
 	})
 }
 

@@ -57,3 +57,32 @@ func (t Try) HasTestOf(f Failure) bool { return hasTest([]Try{t}, f) }
 func (t Try) HasWaited() bool {
 	return len(t.Waits) > 0 && slices.ContainsFunc(t.Failures, func(f Failure) bool { return !f.IsBrief })
 }
+
+// IsErrorNamedBy reports whether a test speaks of an error that its try has got.
+func (t Try) IsErrorNamedBy(f Failure) bool {
+	isQuoted := f.quotesOneOf(t.Errors) || f.quotesRedirect(t.Errors)
+	return isQuoted || f.endsWithOneOf(t.Errors) || f.isTimeoutOfClient(t)
+}
+
+// HasOneTest reports whether a single test has run, and has failed.
+func (t Try) HasOneTest() bool {
+	return t.Tests+len(t.Ignored) == 0 && len(t.Failures) == 1 && !t.LacksReport()
+}
+
+// HasMoved reports whether the try has one of some failures, but only in another test.
+func (t Try) HasMoved(known []Failure) bool {
+	return slices.ContainsFunc(known, func(f Failure) bool { return !t.Has(f) && IsInAnyTest(f, []Try{t}) })
+}
+
+// WithNamesOf returns the try in which each test that fails like a known one has the name of that.
+func (t Try) WithNamesOf(known []Failure) Try {
+	named := Try{Failures: known}
+	t.Failures = slices.Clone(t.Failures)
+	for i, f := range t.Failures {
+		at := slices.IndexFunc(known, func(other Failure) bool { return IsInAnyTest(other, []Try{{Failures: []Failure{f}}}) })
+		if at >= 0 && !named.Has(f) {
+			t.Failures[i].Test = known[at].Test
+		}
+	}
+	return t
+}

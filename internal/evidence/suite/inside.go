@@ -19,6 +19,9 @@ var lostDatabase = regexp.MustCompile(`^(HY000|08\w{3}|57P0\d)$`)
 // RedirectOfClient is an error of OAuth that does not blame the server, such as access_denied.
 const RedirectOfClient = "a redirect with an error"
 
+// ErrorOfGraphQL is any error in a reply of GraphQL. Nothing says whom it blames.
+const ErrorOfGraphQL = "an error of GraphQL"
+
 // internalErrorOfRPC is that of JSON-RPC.
 const internalErrorOfRPC = -32603
 
@@ -50,7 +53,7 @@ func ErrorInside(x *request.Exchange, name string) (text string, blamesServer bo
 		state, _ := reply.Error.Code.(string)
 		return "an error of JSON-RPC", reply.Error.Code == float64(internalErrorOfRPC) || lostDatabase.MatchString(state)
 	case isGraphQL && len(reply.Errors) > 0:
-		return "an error of GraphQL", false
+		return ErrorOfGraphQL, false
 	}
 	return "", false
 }

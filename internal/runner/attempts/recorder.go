@@ -2,11 +2,15 @@ package attempts
 
 import (
 	"cmp"
+	"net/http"
+	"net/url"
 	"sync"
 
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/network"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/httpname"
+	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/runner/testcmd"
 	"whitewater/pkg/harness/record"
 )
@@ -82,15 +86,44 @@ func (r *Recorder) Observe(one request.Record) {
 		Route: attempt.Route{From: r.services[one.From], To: r.services[one.To], Name: cmp.Or(purpose.StandsFor, one.Name)},
 		Call:  one.Call, Connection: one.Connection, Sent: one.Sent, Ended: one.Ended, Writes: writes,
 		IsDone: one.Outcome == request.OK || (writes && isAnsweredInVain), IsEmpty: one.Status == request.Empty, MayHaveChanged: mayHaveChanged,
+		IsCommitted: one.ChangeFor(purpose) == request.Committed, IsCall: isCall, Trouble: troubleOf(one),
 	})
 }
 
+func troubleOf(one request.Record) attempt.Trouble {
+	isBroken := one.IsUnanswered() || (one.IsTurn() && one.Outcome == request.Closed)
+	switch {
+	case isBroken || one.Name == request.Connect:
+		return attempt.Unanswered
+	case one.Outcome != request.Error:
+		return 0
+	case protocols.Meaning(one) == request.Unavailable || one.Status == "429":
+		return attempt.Declined
+	}
+	return attempt.Rejected
+}
+
 func (r *Recorder) callOf(one request.Record) attempt.Call {
-	c := attempt.Call{Request: r.reader.ReadCall(one)}
-	if values := request.ValuesOf(&one); len(values.Asked) > 0 {
-		c.Sum = values.Sum
+	values := request.ValuesOf(&one)
+	c := attempt.Call{Request: r.reader.ReadCall(one), Sum: values.Sum, Asked: values.Asked, Prepares: r.reader.Purpose(one.Kind).Prepares}
+	c.IsLeft = one.Outcome == request.Abandoned || one.Outcome == request.Open
+	c.IsStream = one.MayBeStream()
+	if c.Opaque { // only its end can be seen
+		c.Answer = string(one.Outcome)
+	}
+	if values.Exchange != nil && values.Exchange.Location != "" {
+		c.Target = targetOf(values.Exchange.Location)
 	}
 	return c
+}
+
+// targetOf leaves out the host and the query of a redirect, and the values in its path.
+func targetOf(location string) string {
+	to, err := url.Parse(location)
+	if err != nil {
+		return ""
+	}
+	return httpname.OfPath(http.MethodGet, to.EscapedPath())
 }
 
 // look calls a function with the requests of the present run, while none is added.

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"whitewater/internal/evidence/attempt"
-	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
@@ -37,14 +35,14 @@ func (a *Attempts) RunEachTest(ctx context.Context) error {
 func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
 	selector := c.Commands.Selector(ctx)
 	switch {
-	case !slices.ContainsFunc(c.Commands.FirstTries(), func(t suite.Try) bool { return t.Legible }):
+	case !c.Recorder.holds(func(*attempt.Traffic) bool { return c.whole.HasReadableCall() }):
 		return runfolder.Selection{WhyNot: "its calls cannot be read: turn TLS off, or choose fewer tests"}
 	case len(selector.Tests) == 0:
 		return runfolder.Selection{WhyNot: "it names no tests: let it write JUnit XML into $WHITEWATER_WORK"}
 	case len(selector.Tests) == 1:
 		return runfolder.Selection{WhyNot: "it is a single test: split that"}
 	case !selector.MayWork():
-		return runfolder.Selection{WhyNot: "only pytest and `go test` are known to the harness: " + addCommand}
+		return runfolder.Selection{WhyNot: "only pytest, Playwright and `go test` are known to the harness: " + addCommand}
 	}
 	pays := false
 	isTangled := c.Recorder.holds(func(*attempt.Traffic) bool { return c.whole.IsTangled() })

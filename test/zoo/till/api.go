@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -24,6 +25,8 @@ type api struct {
 	folder   string
 	finished sync.Map // has the identifiers of jobs
 	seats    sync.Map // has the names of those that are taken
+
+	openUntil atomic.Int64 // of the circuit breaker
 }
 
 func newAPI(folder string) http.Handler {
@@ -47,6 +50,8 @@ func newAPI(folder string) http.Handler {
 	mux.HandleFunc("DELETE /seats/{id}", a.freeSeat)
 	mux.Handle("POST /live/graphql", a.priceOr(`{"data": null, "errors": [{"message": "the provider is down"}]}`))
 	mux.Handle("POST /cached/graphql", a.priceOr(`{"data": {"price": 1100}}`))
+	a.addOutages(mux)
+	a.addForms(mux)
 	return mux
 }
 

@@ -4,12 +4,15 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 )
 
 // provider has no bug. It takes no idempotency key, so each request that arrives is a charge.
 type provider struct {
 	mu      sync.Mutex
 	charges map[string]int // by customer
+
+	hasForgottenPool atomic.Bool
 }
 
 func newProvider() http.Handler {
@@ -19,7 +22,17 @@ func newProvider() http.Handler {
 	mux.Handle("GET /charges/{id}", query(p.amounts))
 	mux.Handle("GET /sessions/{id}", query(func(string) (string, error) { return "valid", nil }))
 	mux.Handle("GET /ping", query(func(string) (string, error) { return "pong", nil }))
+	mux.HandleFunc("GET /new-pool", func(http.ResponseWriter, *http.Request) { p.hasForgottenPool.Store(true) })
+	mux.Handle("GET /pooled-charges/{id}", query(p.amountsOnOldConnection))
 	return mux
+}
+
+// amountsOnOldConnection closes the first connection that is used after a new pool has begun.
+func (p *provider) amountsOnOldConnection(id string) (string, error) {
+	if p.hasForgottenPool.Swap(false) {
+		panic(http.ErrAbortHandler)
+	}
+	return p.amounts(id)
 }
 
 func (p *provider) add(id string) error {

@@ -48,6 +48,16 @@ func suites() map[string][]test {
 		"live-price":             {shop.askPrice("/live/graphql")},
 		"cached-price":           {shop.askPrice("/cached/graphql")},
 		"skipped":                {func(id string) error { return errors.Join(shop.logIn(id), errSkipped) }},
+		"open-breaker":           {steps(shop.post("/guarded-orders"), shop.hasOneCharge("/guarded-statements/"))},
+		"dead-pool":              {steps(shop.post("/pooled-orders"), shop.hasOneCharge("/pooled-statements/"))},
+		"graphql-error":          {steps(shop.orderByGraphQL, chargedOnce)},
+		"double-gives-an-error":  {steps(shop.post("/renewals"), shop.hasOneCharge("/receipts/"))},
+		"sorry-page":             {steps(shop.submit("/forms", "thanks"), chargedOnce)},
+		"eager-form":             {steps(shop.submit("/eager-forms", "thanks"), chargedOnce)},
+		"name-is-taken":          {steps(repeatedIfBroken(shop.submit("/sign-ups", "")), chargedOnce)},
+		"browser-repeats":        {steps(repeatedIfBroken(shop.post("/orders")), chargedOnce)},
+		"careless-page":          {steps(carelessly(shop.post("/orders")), chargedOnce), buy("/gifts")},
+		"random-order":           inTurns(7, buy("/renewals")),
 		"flaky":                  {buy("/orders"), flaky(buy("/gifts"), steps(shop.post("/gifts"), lookElsewhere(chargedOnce)))},
 	}
 }

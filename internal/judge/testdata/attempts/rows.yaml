@@ -120,3 +120,43 @@
     - {fault: "request: {from: api, to: pay, name: POST /charges, then: lose-reply}", want: reported}
   verdict: pass
   says: test_b
+
+- name: sorry-page
+  why: a redirect promises nothing, and the next page tells of the error
+  suite: sorry-page
+  attempts:
+    - {fault: "request: {from: api, to: pay, name: POST /charges, then: lose}", want: odd}
+  verdict: pass
+  says: got a redirect to another place than usual
+
+- name: eager-form
+  why: a redirect excuses no double charge
+  suite: eager-form
+  attempts:
+    - {fault: "request: {from: api, to: pay, name: POST /charges, then: lose-reply}", want: wrong, masked: true}
+  verdict: fail
+  says: done more often than usual
+
+- name: name-is-taken
+  why: the test repeats a sign-up, and is rightly told that its name is taken
+  suite: name-is-taken
+  attempts:
+    - {fault: "request: {from: clients, to: api, name: POST /sign-ups, then: lose-reply}", want: odd}
+  verdict: pass
+  says: sent `POST /sign-ups` again
+
+- name: careless-page
+  why: the page hides an error, so the test goes on
+  suite: careless-page
+  attempts:
+    - {fault: "request: {from: api, to: pay, name: POST /charges, call: POST /orders, then: lose}", want: odd}
+  verdict: pass
+  says: as after a success
+
+- name: random-order
+  why: each try shows the double charge in another test
+  suite: random-order
+  attempts:
+    - {fault: "request: {from: api, to: pay, name: POST /charges, then: lose-reply}", want: wrong, masked: true}
+  verdict: fail
+  says: want 1 charge, got 2

@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -48,7 +47,7 @@ func Fails(a attempt.Judged, promises []string) bool {
 // TextOf says what has gone wrong in an attempt that is odd, lost or wrong.
 func TextOf(a attempt.Judged) string {
 	if a.Outcome == attempt.Wrong {
-		return fmt.Sprintf("%s (%s, %s)", saidIn(a), runfolder.SuiteCommand(runfolder.ParallelDriver), a.Why)
+		return phrase.WrongResult(saidIn(a), a.Why)
 	}
 	const longestQuote = 200 // the reason must not be cut off
 	return phrase.Cut(saidIn(a), longestQuote) + "; " + a.Why

@@ -17,11 +17,14 @@ var (
 	errorOfExit = regexp.MustCompile(`((?:exit status [#\d]+|signal: [a-z ]+|^output)(?: \([^)]*\))*: ).*?` + beforeHint)
 )
 
-// Wordings returns a failure, and how the releases up to a388caaa may have worded it. A user's pattern can be for any of these.
+// Wordings returns a failure, and how earlier releases may have worded it. A user's pattern can be for any of these.
 func Wordings(failure string) []string {
 	all := []string{failure, WithFormerPlurals(withOnlyHints(failure))}
 	if _, hint, found := strings.Cut(failure, beforeHint); found { // the failure of a command began with its hint
 		all = append(all, hint)
+	}
+	if strings.Contains(failure, wrongResult) {
+		all = append(all, asFormerWrongResult(failure))
 	}
 	return slices.Compact(all)
 }

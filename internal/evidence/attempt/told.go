@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 )
@@ -21,7 +22,7 @@ func (r Record) afterError(all Verdict, calm suite.Study) Verdict {
 	case len(v.Failures) == 0, r.Action.Kills(): // no control has the errors of a crash
 		return explained
 	case isHalfDone:
-		return r.byClean(v.is(Wrong, "but not if the request is lost before any work is done"), explained, calm)
+		return r.byClean(v.is(Wrong, phrase.NeedsTheWork), explained, calm)
 	case mayHaveDependents:
 		return r.byRefusal(v, explained)
 	}

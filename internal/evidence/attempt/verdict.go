@@ -162,7 +162,7 @@ func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 	case run.Repeated != "" || run.Rejection != "":
 		return r.afterOtherAnswer(v, calm)
 	}
-	return v.is(Wrong, cmp.Or(run.Unexplained, "although no error stopped it"))
+	return v.is(Wrong, cmp.Or(run.Unexplained, phrase.WithoutError))
 }
 
 // byDelay takes the failures from v that mere slowness causes, too. It reports whether that decides the attempt, or a control is missing.

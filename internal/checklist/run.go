@@ -130,7 +130,7 @@ func (r *listRun) abandon(err error) error {
 		r.copy.Abandon()
 	}
 	if need, ok := errors.AsType[*runfolder.NeedError](err); ok && l.driver != nil {
-		l.driver.GiveUp(listed.Power, need.Error()+"; --faults=-power leaves it out")
+		err = errors.Join(err, l.driver.GiveUp(listed.Power, need.Error()+"; --faults=-power leaves it out"))
 	}
 	l.c.Unlock()
 	return errors.Join(err, os.RemoveAll(r.Dir))

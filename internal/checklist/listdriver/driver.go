@@ -98,13 +98,14 @@ func (d *Driver) Entries() (all []listed.Result) {
 func (d *Driver) IsDone() bool { return !slices.ContainsFunc(d.entries, (*entry).isOpen) }
 
 // GiveUp leaves the open faults of a kind unjudged.
-func (d *Driver) GiveUp(kind listed.Kind, why string) {
+func (d *Driver) GiveUp(kind listed.Kind, why string) error {
 	for t := range d.openTasks() {
 		if t.entry.Kind == kind {
 			t.settle(listed.Result{Standing: listed.Unjudged, Text: why})
 		}
 	}
-	d.update()
+	defer d.update()
+	return d.closeSearches(false)
 }
 
 // update gives the faults their results as far as their tasks have them, and reports the rows that this completes.

@@ -53,13 +53,13 @@ func (b *Baseline) isUsual(t *Traffic, c Call, isHit bool) bool {
 
 func (m meeting) hasError(c Call) bool { return c.isError() && !m.isUsual(m.t, c, m.isHit(c)) }
 
-// errors returns the calls with an error that the fault can explain, and those with another. f has the evidence.
-func (m meeting) errors(f Facts) (refused, others []Call) {
-	mayComeLater := m.mayTellLater(f)
+// errors returns the calls with an error that the fault can explain, and those with another.
+func (m meeting) errors(mayTellLater bool) (refused, others []Call) {
 	for _, c := range m.t.calls {
+		mayBeHit := m.isHit(c) || (m.work.Name == "" && c.Ended >= m.began)
 		switch {
-		case !m.hasError(c), c.wasLeftEarly() && c.Sent != m.hit.Call:
-		case m.isHit(c), mayComeLater, c.Ended < m.began, m.isOfOutage(c):
+		case !m.hasError(c), c.wasLeftEarly() && !mayBeHit:
+		case m.isHit(c), mayTellLater, c.Ended < m.began, m.isOfOutage(c):
 			refused = append(refused, c)
 		case !c.IsLeft:
 			others = append(others, c)
@@ -134,10 +134,20 @@ func (m meeting) addNextRead(f *Facts, refused []Call) {
 		}
 		if !now[i].Writes {
 			f.NextRead = now[i].Name
-			f.IsReadBack = slices.ContainsFunc(now[i].Asked, func(id request.Token) bool { return slices.Contains(write.Asked, id) })
+			f.IsReadBack = m.areOfOneTest(write, now[i])
 			return
 		}
 	}
+}
+
+// areOfOneTest reports whether two calls have the same identifier, or the same login in a suite that has several.
+func (m meeting) areOfOneTest(one, other Call) bool {
+	if slices.ContainsFunc(one.Asked, func(id request.Token) bool { return slices.Contains(other.Asked, id) }) {
+		return true
+	}
+	before, _ := m.last.counterpart(one)
+	hasOtherLogin := slices.ContainsFunc(m.last.calls, func(c Call) bool { return c.Login != 0 && c.Login != before.Login })
+	return one.Login != 0 && one.Login == other.Login && hasOtherLogin
 }
 
 // callsAfter returns those that the suite has sent after it had the answer to one, in that order.

@@ -1,6 +1,7 @@
 package attempt
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -22,7 +23,7 @@ func TestCompare_ALaterErrorExplainsOnlyIfItsCallMetTheOutage(t *testing.T) {
 		"POST=201 !-pay pay GET=500 log -get":                true, // another connection of the pool is dead
 		"POST=201 !-pay pay GET=503":                         true, // a circuit breaker is open
 		"POST=201 !-pay pay GET=503 log":                     true,
-		"POST=201 !-pay pay GET=200 log get PUT=503 get":     true, // only for that request
+		"POST=201 !-pay GET=200 log get PUT=500 get":         false, // it has missed the lost row
 		"POST=201 !-pay pay GET=429 log get":                 true,
 		"POST=202 !-pay GET=500 log get":                     true, // nothing was promised
 		"POST=201 &!-pay GET=500 log get":                    true, // that is how a job reports its failure
@@ -31,6 +32,9 @@ func TestCompare_ALaterErrorExplainsOnlyIfItsCallMetTheOutage(t *testing.T) {
 		if got := factsOf(usual, story); (len(got.Refusals) > 0) != explains || (got.Unexplained == "") != explains {
 			t.Errorf("%s: %+v", story, got)
 		}
+	}
+	if got := factsOf("GET=200 log get GET=200 log", "GET=200 log !-get GET=503 log"); len(got.Refusals) == 0 {
+		t.Errorf("with a cold cache and an open circuit breaker: %+v", got)
 	}
 	if got := factsOf("POST=201 &pay GET=200 get", "POST=201 &!pay &pay GET=500 get"); len(got.Refusals) > 0 {
 		t.Errorf("after a job that was done twice: %+v", got)
@@ -49,7 +53,12 @@ func TestCompare_AnotherAnswerCountsOnlyIfItsCallMetTheOutage(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", story, got, want)
 		}
 	}
-	for _, sameAnswer := range [][2]string{{"GET=304 get", "GET=200 !-get"}, {"GET=401 get", "GET=200 !-get"}} {
+	if got := factsOf("POST=201 pay PUT=200 get pay", "POST=201 !-pay PUT=500 get"); !strings.Contains(got.Rejection, "circuit breaker") {
+		t.Errorf("a call that lacks only the request that was hit: %+v", got)
+	}
+	for _, sameAnswer := range [][2]string{
+		{"GET=304 get", "GET=200 !-get"}, {"GET=401 get", "GET=200 !-get"}, {"POST=201 pay PUT=200 log pay", "POST=201 !-pay PUT=404 log"},
+	} {
 		if got := factsOf(sameAnswer[0], sameAnswer[1]).Rejection; got != "" {
 			t.Errorf("%q: %q", sameAnswer, got)
 		}
@@ -77,8 +86,15 @@ func TestCompare_MoreWork(t *testing.T) {
 	if e := factsOf(usual, "POST=503 !pay POST=201 pay log").Evidence; e.Done != 2 || e.AnswerToRepeat != "201" || !e.IsMasked {
 		t.Errorf("the work of both calls is not counted: %+v", e)
 	}
-	if f := factsOf("POST=201 pay GET=200 POST=201 pay", "POST=503 !pay GET=200 POST=201 pay"); f.Repeated != "" {
-		t.Errorf("the next test is taken for a repeat: %+v", f)
+	for _, between := range []string{"", "GET=200"} {
+		if f := factsOf("POST=201 pay GET=200 POST=201 pay", "POST=503 !pay "+between+" POST=201 pay"); f.Repeated != "" {
+			t.Errorf("the next test is taken for a repeat: %+v", f)
+		}
+	}
+	for usual, story := range map[string]string{"POST=200 log GET=200 log": "POST=502 !log POST=200 log", "POST=200 POST": "POST=502 !POST POST=200 POST"} {
+		if f := factsOf(usual, story); f.Repeated == "" || len(f.MoreWork) > 0 {
+			t.Errorf("a session or a gateway counts as more work: %+v", f)
+		}
 	}
 }
 
@@ -101,6 +117,7 @@ func TestCompare_UnreadDataMattersOnlyIfTheFaultMayHaveReachedIt(t *testing.T) {
 	const usual = "WS=1 POST=201 pay GET=200 WS=1 &get"
 	for story, isApart := range map[string]bool{
 		"WS=1 POST=201 !pay pay GET=200 WS=1 &get":  true,
+		"POST=202 &!-pay WS=1 &get":                 false, // it may tell of the failed job
 		"WS=1 POST=201 GET=200 &!pay":               true,
 		"WS=1 GET=200 &!pay":                        false, // it may have caused that job
 		"WS=1~~ POST=201 !pay":                      false,
@@ -154,5 +171,34 @@ func TestCompare_AServiceInTheMiddleIsJudgedByItsRequests(t *testing.T) {
 		if got := baselineOf("POST=201 pay GET=200 get").Compare(run, hit, hit.Sent); (len(got.Refusals) > 0) != c.explains {
 			t.Errorf("%s: %+v", name, got)
 		}
+	}
+}
+
+func TestCompare_ALoginTellsTheTestOnlyIfThereAreSeveral(t *testing.T) {
+	for _, ofNextTest := range []uint64{1, 2} {
+		usual, _ := trafficOf("PUT=200 pay GET=200 GET=200", 0)
+		run, hit := trafficOf("PUT=500 !-pay GET=200 GET=200", 0)
+		for _, calls := range [][]Call{usual.calls, run.calls} {
+			for i, login := range []uint64{1, 1, ofNextTest} {
+				calls[i].Asked = nil
+				calls[i].Login = login
+			}
+		}
+		if got := NewBaseline([]*Traffic{usual}).Compare(run, hit, hit.Sent); got.IsReadBack != (ofNextTest != 1) {
+			t.Errorf("with the login %d in the next test: %+v", ofNextTest, got)
+		}
+	}
+}
+
+func BenchmarkCompare(b *testing.B) {
+	for _, forms := range []int{1000, 10_000} {
+		rest := strings.Repeat(" PUT=302 get pay &get WS=1", forms)
+		usual := baselineOf("POST=201 pay" + rest)
+		run, hit := trafficOf("POST=201 !pay pay"+rest, 0)
+		b.Run(fmt.Sprint(forms), func(b *testing.B) {
+			for b.Loop() {
+				usual.Compare(run, hit, hit.Sent)
+			}
+		})
 	}
 }

@@ -1,6 +1,7 @@
 package attempt
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -31,7 +32,8 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 		m.work = t.workOf(hit)
 		m.addEvidence(&f)
 	}
-	refused, others := m.errors(f)
+	mayTellLater := m.mayTellLater(f)
+	refused, others := m.errors(mayTellLater)
 	if len(others) > 0 {
 		f.Unexplained = others[0].Error + ", although that call has not met the fault"
 	}
@@ -41,12 +43,15 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 	}
 	f.Evidence.IsMasked = f.Evidence.IsMasked && (f.Evidence.Call != "" || len(refused) == 0)
 	f.Rejection = m.rejection()
+	if len(others) > 0 && m.avoidsOnlyTheHit(others[0]) {
+		f.Rejection = cmp.Or(f.Rejection, others[0].Error+" without the request that was hit, maybe from a circuit breaker")
+	}
 	if f.Rejection != "" && f.Evidence.isDoubled() {
 		f.MoreWork = []string{m.work.Route.String()}
 	}
 	m.addRepeat(&f, refused)
 	m.addNextRead(&f, refused)
-	f.IsUnreadApart = m.isUnreadApart()
+	f.IsUnreadApart = m.isUnreadApart(mayTellLater)
 	return f
 }
 

@@ -15,51 +15,75 @@ func (c Call) wasLeftEarly() bool {
 }
 
 // isOfOutage reports whether the outage explains the error of a call. It does unless the service has got all that it asked for.
+// Any call of that name shows what it may need, because a cache can be cold after the fault.
 func (m meeting) isOfOutage(c Call) bool {
 	if c.IsStream && c.IsLeft { // a test that fails leaves its streams
-		return m.hasMetOutage(c)
+		return m.hasFailedWork(c)
 	}
 	hasAsked := slices.ContainsFunc(m.t.workFor(c), func(w Work) bool { return w.Trouble <= Rejected })
-	return c.IsLeft || c.isLimited() || !hasAsked || m.hasMetOutage(c)
+	if c.IsLeft || c.isLimited() || !hasAsked || m.hasFailedWork(c) {
+		return true
+	}
+	return slices.ContainsFunc(m.last.byName[c.Name], func(at int) bool { return m.avoids(c, m.last.calls[at], m.isAtCallee) })
 }
 
-// hasMetOutage reports whether a request for a call has failed, or the service has avoided what the fault has hit.
+// hasMetOutage reports whether the outage may have changed an answer that is no error.
+// A 4xx does not count for what it has avoided, because a service that misses its data also stops early.
 func (m meeting) hasMetOutage(c Call) bool {
-	now := m.t.workFor(c)
-	if slices.ContainsFunc(now, func(w Work) bool { return m.showsOutage(w, now) }) {
-		return true
-	}
 	before, isPlanned := m.last.counterpart(c)
-	if !isPlanned || m.work.Name == "" {
-		return false
-	}
-	then := m.last.workFor(before)
-	avoids := func(is func(Work) bool) bool { return slices.ContainsFunc(then, is) && !slices.ContainsFunc(now, is) }
-	return avoids(func(w Work) bool { return w.To == m.work.To }) || avoids(func(w Work) bool { return w.Route == m.work.Route })
+	mayHaveAvoided := isPlanned && c.Error == ""
+	return m.hasFailedWork(c) || (mayHaveAvoided && m.avoids(c, before, m.isAtCallee))
 }
 
-// showsOutage takes one of all requests for a call. A service that has asked others is judged by those requests, and not by its answer.
-func (m meeting) showsOutage(w Work, all []Work) bool {
-	isMiddle := slices.ContainsFunc(all, func(other Work) bool { return other.From == w.To })
+// avoidsOnlyTheHit reports whether a call lacks the request that was hit. That can be a circuit breaker for it, or missing data.
+func (m meeting) avoidsOnlyTheHit(c Call) bool {
+	before, isPlanned := m.last.counterpart(c)
+	return isPlanned && m.avoids(c, before, func(w Work) bool { return w.Route == m.work.Route })
+}
+
+func (m meeting) isAtCallee(w Work) bool { return w.To == m.work.To }
+
+// avoids reports whether a call has caused none of some requests, although one of the baseline has.
+func (m meeting) avoids(c, before Call, is func(Work) bool) bool {
+	return slices.ContainsFunc(m.last.workFor(before), is) && !slices.ContainsFunc(m.t.workFor(c), is)
+}
+
+// hasFailedWork reports whether a request for a call has failed. A service that has asked others is judged by those, and not by its answer.
+func (m meeting) hasFailedWork(c Call) bool {
+	all := m.t.workFor(c)
 	mayHoldLocks := !m.hit.Then.Breaks() || m.hit.Then == request.LeaveDead // the callee still believes in the connection
-	switch w.Trouble {
-	case Unanswered:
-		return true
-	case Declined:
-		return !isMiddle
-	case Rejected:
-		return !isMiddle && mayHoldLocks && w.To == m.work.To
-	}
-	return false
+	return slices.ContainsFunc(all, func(w Work) bool {
+		mayBeOutage := w.Trouble == Declined || (w.Trouble == Rejected && mayHoldLocks && m.isAtCallee(w))
+		return w.Trouble == Unanswered || (mayBeOutage && !w.isPassedOn(all))
+	})
+}
+
+// isPassedOn reports whether the callee has made one of the requests for the same call.
+func (w Work) isPassedOn(all []Work) bool {
+	return slices.ContainsFunc(all, func(other Work) bool { return other.From == w.To })
 }
 
 // workFor returns the requests that services have made for a call, or may have. A failed attempt to connect belongs to no call.
 func (t *Traffic) workFor(c Call) (all []Work) {
-	for _, w := range t.work {
-		isMeanwhile := w.Sent <= c.Ended && c.Sent <= w.Ended
-		mayBeOfAny := w.Call == request.SeveralCalls || (w.Call == request.NoCall && (c.Opaque || w.Trouble == Unanswered))
-		if !w.IsCall && (w.Call == c.Sent || (isMeanwhile && mayBeOfAny)) {
-			all = append(all, w)
+	for _, at := range t.byCall[c.Sent] {
+		all = append(all, t.work[at])
+	}
+	background := t.unanswered
+	if c.Opaque {
+		background = t.byCall[request.NoCall]
+	}
+	return slices.Concat(all, t.workDuring(c, t.byCall[request.SeveralCalls]), t.workDuring(c, background))
+}
+
+// workDuring takes the indexes of some requests, which are in the order of their ends.
+func (t *Traffic) workDuring(c Call, indexes []int) (all []Work) {
+	for _, at := range indexes[t.firstEndAfter(c.Sent-1, indexes):] {
+		w := &t.work[at]
+		if w.Ended > c.Ended+t.longestWork {
+			break
+		}
+		if w.Sent <= c.Ended {
+			all = append(all, *w)
 		}
 	}
 	return all
@@ -67,7 +91,7 @@ func (t *Traffic) workFor(c Call) (all []Work) {
 
 // isUnreadApart returns [Facts.IsUnreadApart]. The answer to unread data may be an error, so this must not have caused the request that
 // was hit, and must have gone as usual afterwards.
-func (m meeting) isUnreadApart() bool {
+func (m meeting) isUnreadApart(mayTellLater bool) bool {
 	if m.work.Name == "" || !slices.ContainsFunc(m.t.calls, func(c Call) bool { return c.Opaque }) {
 		return false
 	}
@@ -80,7 +104,8 @@ func (m meeting) isUnreadApart() bool {
 		}
 		before, isPlanned := m.last.counterpart(c)
 		hasEndedOtherwise := isPlanned && before.Answer != c.Answer
-		return c.isOpenAt(m.hit.Sent) || hasEndedOtherwise || m.hasMetOutage(c)
+		mayBeTold := mayTellLater || c.isOpenAt(m.hit.Sent)
+		return mayBeTold || hasEndedOtherwise || m.hasMetOutage(c)
 	})
 }
 

@@ -68,7 +68,7 @@ type Facts struct {
 	// MoreWork names the effects that such a call, with its repeats, has done more often than usual.
 	MoreWork []string `json:"more_work,omitempty"`
 	// NextRead is the read up to which the suite has gone on as usual, although a write that was hit has got an error.
-	// IsReadBack means that both have the same identifier. Otherwise the read may be the first of the next test.
+	// IsReadBack means that both have the same identifier, or the same login. Otherwise the read may be the first of the next test.
 	NextRead   string `json:"next_read,omitempty"`
 	IsReadBack bool   `json:"read_back,omitempty"`
 	// IsUnreadApart means that the suite has sent data that cannot be read, but that the fault has not reached it.

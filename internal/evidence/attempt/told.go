@@ -64,6 +64,9 @@ func (run Run) otherAnswer() string {
 	if run.Repeated != "" {
 		return fmt.Sprintf("the suite or its browser sent `%s` again after an error", run.Repeated)
 	}
+	if run.Unexplained != "" {
+		return run.Rejection
+	}
 	return run.Rejection + ", which does not tell the client to try again"
 }
 

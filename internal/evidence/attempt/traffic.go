@@ -2,6 +2,8 @@ package attempt
 
 import (
 	"fmt"
+	"slices"
+	"sort"
 
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
@@ -15,6 +17,7 @@ type Call struct {
 	suite.Request
 	Sum      uint64          // equal for equal requests
 	Asked    []request.Token // its identifiers; without any, the next test may send just the same
+	Login    uint64          // a hash of its cookies and its authorization; 0: it has none
 	Target   string          // the path to which it was redirected, without its values
 	Prepares bool            // see [request.Purpose]
 	IsLeft   bool            // the suite has stopped waiting for the end of its reply
@@ -67,6 +70,11 @@ type Traffic struct {
 	calls  []Call
 	byName map[string][]int // indexes of calls
 	work   []Work
+
+	// These have indexes of work, without the calls themselves.
+	byCall      map[int64][]int
+	unanswered  []int // of no call
+	longestWork int64
 }
 
 // AddCall takes the next call that has ended.
@@ -84,9 +92,31 @@ func (t *Traffic) AddCall(c Call) {
 
 // AddWork takes the next request that has ended, also if it is a call.
 func (t *Traffic) AddWork(w Work) {
-	if len(t.work) < mostRequests {
-		t.work = append(t.work, w)
+	if len(t.work) == mostRequests {
+		return
 	}
+	if t.byCall == nil {
+		t.byCall = map[int64][]int{}
+	}
+	t.work = append(t.work, w)
+	if w.IsCall {
+		return
+	}
+	t.byCall[w.Call] = t.withLastWork(t.byCall[w.Call])
+	t.longestWork = max(t.longestWork, w.Ended-w.Sent)
+	if w.Call == request.NoCall && w.Trouble == Unanswered {
+		t.unanswered = t.withLastWork(t.unanswered)
+	}
+}
+
+// withLastWork keeps some indexes in the order of their ends. A request that its caller has given up is added late.
+func (t *Traffic) withLastWork(indexes []int) []int {
+	last := len(t.work) - 1
+	return slices.Insert(indexes, t.firstEndAfter(t.work[last].Ended, indexes), last)
+}
+
+func (t *Traffic) firstEndAfter(when int64, indexes []int) int {
+	return sort.Search(len(indexes), func(i int) bool { return t.work[indexes[i]].Ended > when })
 }
 
 // Calls returns how many have ended.

@@ -114,8 +114,11 @@ func (r Record) ownRuns() []Run {
 // In all runs, it then gets the name that it had first.
 func (r Record) withStableNames(calm suite.Study) (Record, suite.Study) {
 	faulty := r.ownRuns()
-	hasMoved := func(again Run) bool { return again.Hit && again.Try.HasMoved(faulty[0].Try.Failures) }
-	if !slices.ContainsFunc(faulty, hasMoved) {
+	hasMoved := func(again Run) bool {
+		isAtSameCall := again.Hit && again.Evidence.Call == faulty[0].Evidence.Call
+		return isAtSameCall && again.Try.HasMoved(faulty[0].Try.Failures)
+	}
+	if r.Action == "" || !slices.ContainsFunc(faulty, hasMoved) {
 		return r, calm
 	}
 	first := faulty[0].Try.Failures

@@ -2,6 +2,7 @@ package attempts
 
 import (
 	"cmp"
+	"hash/crc64"
 	"net/http"
 	"net/url"
 	"sync"
@@ -111,16 +112,21 @@ func (r *Recorder) callOf(one request.Record) attempt.Call {
 	if c.Opaque { // only its end can be seen
 		c.Answer = string(one.Outcome)
 	}
-	if values.Exchange != nil && values.Exchange.Location != "" {
-		c.Target = targetOf(values.Exchange.Location)
+	if x := values.Exchange; x != nil {
+		c.Target = targetOf(x.Location)
+		c.Login = loginOf(x.Header)
 	}
 	return c
+}
+
+func loginOf(header http.Header) uint64 {
+	return crc64.Checksum([]byte(header.Get("Cookie")+header.Get("Authorization")), crc64.MakeTable(crc64.ECMA))
 }
 
 // targetOf leaves out the host and the query of a redirect, and the values in its path.
 func targetOf(location string) string {
 	to, err := url.Parse(location)
-	if err != nil {
+	if err != nil || location == "" {
 		return ""
 	}
 	return httpname.OfPath(http.MethodGet, to.EscapedPath())

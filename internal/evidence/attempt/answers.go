@@ -54,12 +54,11 @@ func (b *Baseline) isUsual(t *Traffic, c Call, isHit bool) bool {
 func (m meeting) hasError(c Call) bool { return c.isError() && !m.isUsual(m.t, c, m.isHit(c)) }
 
 // errors returns the calls with an error that the fault can explain, and those with another.
-func (m meeting) errors(mayTellLater bool) (refused, others []Call) {
+func (m meeting) errors(explainsAll bool) (refused, others []Call) {
 	for _, c := range m.t.calls {
-		mayBeHit := m.isHit(c) || (m.work.Name == "" && c.Ended >= m.began)
 		switch {
-		case !m.hasError(c), c.wasLeftEarly() && !mayBeHit:
-		case m.isHit(c), mayTellLater, c.Ended < m.began, m.isOfOutage(c):
+		case !m.hasError(c), c.wasLeftEarly() && !m.isHit(c):
+		case m.isHit(c), explainsAll, c.Ended < m.began, m.isOfOutage(c):
 			refused = append(refused, c)
 		case !c.IsLeft:
 			others = append(others, c)
@@ -77,10 +76,11 @@ func (m meeting) mayTellLater(f Facts) bool {
 	if f.IsOfJob || !slices.ContainsFunc(m.t.calls, m.isHit) {
 		return !f.Evidence.isDoubled()
 	}
-	return slices.ContainsFunc(m.t.calls, func(c Call) bool {
-		return m.isHit(c) && (c.isDeferred() || m.hasFailedForGood(c))
-	})
+	return slices.ContainsFunc(m.t.calls, func(c Call) bool { return m.isHit(c) && c.isDeferred() })
 }
+
+// wasHitForGood reports whether the call that was hit has left its test with an error. Other tests may then lack what it should have done.
+func (m meeting) wasHitForGood(c Call) bool { return m.isHit(c) && m.hasFailedForGood(c) }
 
 func (m meeting) hasFailedForGood(c Call) bool { return m.hasError(c) && m.repeatsOf(c) == nil }
 
@@ -140,14 +140,21 @@ func (m meeting) addNextRead(f *Facts, refused []Call) {
 	}
 }
 
-// areOfOneTest reports whether two calls have the same identifier, or the same login in a suite that has several.
+// areOfOneTest reports whether two calls have the same identifier, or a login that most calls do not have.
 func (m meeting) areOfOneTest(one, other Call) bool {
 	if slices.ContainsFunc(one.Asked, func(id request.Token) bool { return slices.Contains(other.Asked, id) }) {
 		return true
 	}
 	before, _ := m.last.counterpart(one)
-	hasOtherLogin := slices.ContainsFunc(m.last.calls, func(c Call) bool { return c.Login != 0 && c.Login != before.Login })
-	return one.Login != 0 && one.Login == other.Login && hasOtherLogin
+	same, others := 0, 0
+	for _, c := range m.last.calls {
+		if c.Login == before.Login {
+			same++
+		} else if c.Login != 0 {
+			others++
+		}
+	}
+	return one.Login != 0 && one.Login == other.Login && same <= others
 }
 
 // callsAfter returns those that the suite has sent after it had the answer to one, in that order.

@@ -119,6 +119,7 @@ func TestCompare_UnreadDataMattersOnlyIfTheFaultMayHaveReachedIt(t *testing.T) {
 		"WS=1 POST=201 !pay pay GET=200 WS=1 &get":  true,
 		"POST=202 &!-pay WS=1 &get":                 false, // it may tell of the failed job
 		"WS=1 POST=201 GET=200 &!pay":               true,
+		"WS=1 POST=500 !pay WS=1 &get":              true,
 		"WS=1 GET=200 &!pay":                        false, // it may have caused that job
 		"WS=1~~ POST=201 !pay":                      false,
 		"WS=1 POST=201 !pay pay GET=200 WS=1 &-get": false,
@@ -174,12 +175,12 @@ func TestCompare_AServiceInTheMiddleIsJudgedByItsRequests(t *testing.T) {
 	}
 }
 
-func TestCompare_ALoginTellsTheTestOnlyIfThereAreSeveral(t *testing.T) {
+func TestCompare_ALoginTellsTheTestOnlyIfMostCallsHaveAnother(t *testing.T) {
 	for _, ofNextTest := range []uint64{1, 2} {
-		usual, _ := trafficOf("PUT=200 pay GET=200 GET=200", 0)
-		run, hit := trafficOf("PUT=500 !-pay GET=200 GET=200", 0)
+		usual, _ := trafficOf("PUT=200 pay GET=200 GET=200 GET=200", 0)
+		run, hit := trafficOf("PUT=500 !-pay GET=200 GET=200 GET=200", 0)
 		for _, calls := range [][]Call{usual.calls, run.calls} {
-			for i, login := range []uint64{1, 1, ofNextTest} {
+			for i, login := range []uint64{1, 1, ofNextTest, 3} {
 				calls[i].Asked = nil
 				calls[i].Login = login
 			}

@@ -33,7 +33,7 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 		m.addEvidence(&f)
 	}
 	mayTellLater := m.mayTellLater(f)
-	refused, others := m.errors(mayTellLater)
+	refused, others := m.errors(mayTellLater || slices.ContainsFunc(t.calls, m.wasHitForGood))
 	if len(others) > 0 {
 		f.Unexplained = others[0].Error + ", although that call has not met the fault"
 	}

@@ -11,7 +11,7 @@ import (
 
 // wasLeftEarly reports whether the suite has left a call before any timeout, as a browser does when it goes to another page.
 func (c Call) wasLeftEarly() bool {
-	return c.IsLeft && c.Connecting+time.Duration(c.Ended-c.Sent) < request.ShortestTimeout
+	return c.IsLeft && c.Connecting+time.Duration(c.Ended-c.Sent) < shortestDelay
 }
 
 // isOfOutage reports whether the outage explains the error of a call. It does unless the service has got all that it asked for.
@@ -54,14 +54,11 @@ func (m meeting) hasFailedWork(c Call) bool {
 	mayHoldLocks := !m.hit.Then.Breaks() || m.hit.Then == request.LeaveDead // the callee still believes in the connection
 	return slices.ContainsFunc(all, func(w Work) bool {
 		mayBeOutage := w.Trouble == Declined || (w.Trouble == Rejected && mayHoldLocks && m.isAtCallee(w))
-		return w.Trouble == Unanswered || (mayBeOutage && !w.isPassedOn(all))
+		return w.Trouble == Unanswered || (mayBeOutage && !slices.ContainsFunc(all, w.isAtCallerOf))
 	})
 }
 
-// isPassedOn reports whether the callee has made one of the requests for the same call.
-func (w Work) isPassedOn(all []Work) bool {
-	return slices.ContainsFunc(all, func(other Work) bool { return other.From == w.To })
-}
+func (w Work) isAtCallerOf(other Work) bool { return w.To == other.From }
 
 // workFor returns the requests that services have made for a call, or may have. A failed attempt to connect belongs to no call.
 func (t *Traffic) workFor(c Call) (all []Work) {

@@ -68,14 +68,13 @@ func (m meeting) doneByBoth(first Call, repeats []Call) (names []string) {
 	for _, c := range append([]Call{first}, repeats[:len(repeats)-1]...) {
 		earlier = append(earlier, m.t.workFor(c)...)
 	}
-	all := m.last.workFor(before)
-	for _, usual := range all {
+	effects := slices.DeleteFunc(m.last.workFor(before), func(w Work) bool { return !w.isEffect() })
+	for _, usual := range effects {
 		isSameEffect := func(w Work) bool { return w.Route == usual.Route && w.isEffect() }
 		switch {
-		case !usual.isEffect():
 		case !slices.ContainsFunc(again, isSameEffect):
 			return nil
-		case usual.Name == first.Name || usual.isPassedOn(all): // a gateway has only handed the call on
+		case usual.Name == first.Name || slices.ContainsFunc(effects, usual.isAtCallerOf): // a gateway has only handed the call on
 		case m.stable[usual.Route] == 0 || m.last.isAlsoOfReads(usual.Route):
 		case usual.IsCommitted && slices.ContainsFunc(earlier, isSameEffect):
 			names = append(names, usual.Route.String())

@@ -22,7 +22,8 @@ func (k *Keeper) explainedBy(s trial.Symptom, fault huntfolder.Trigger) (causes 
 			continue
 		}
 		round := k.triggerOf(k.outcomeOf(result, f, result.Folder))
-		if len(fault.Kinds) > 0 && round.Has(fault) {
+		saysTheSame := round.SoundsLike(fault) || len(round.Messages)+len(fault.Messages) == 0
+		if len(fault.Kinds) > 0 && round.Has(fault) && saysTheSame {
 			causes = append(causes, f.Cause)
 		}
 	}

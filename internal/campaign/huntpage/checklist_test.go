@@ -91,7 +91,7 @@ func TestList_OneBugIsOneFinding(t *testing.T) {
 	h := shopList(t, "")
 	page, ending := render(t, h)
 	wantInOrder(t, ending, "✓ not done (1 of 40)   ✓ closed",
-		"\n✗ the reply to `POST /charges` from api to pay was lost\n  call: `POST /orders`; answer: 200; the write was done twice (usually once)\n  test_total",
+		"\n✗ the reply to `POST /charges` from api to pay was lost\n  call: `POST /orders`; answer: 200; write done: twice (usually once)\n  test_total",
 		"also:   ✗", "came late", " ! api was killed", "a charge was repeated", " ↷ ", "(left out)", "found.yaml",
 		"\n! `LPUSH mails` from api to queue was lost", "job 23", "also:   ! the connection", "warnings/job/alone.yaml",
 		"\nhidden faults", `never (usually once) after "not done", "closed"`, "ticks are samples", "; 1 finding, 2 warnings, 1 blind spot; ")

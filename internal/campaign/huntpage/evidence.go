@@ -8,6 +8,7 @@ import (
 
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/plan/selector"
 )
 
 // maxAttempts limits the table behind one mark.
@@ -92,17 +93,24 @@ func (c listCell) Facts() string {
 		return ""
 	}
 	row := evidenceOf(c.Attempts[at])
-	done := "the write was done"
-	if !c.Attempts[at].Evidence.IsWrite {
-		done = "the read was answered"
-	}
 	var parts []string
-	for _, fact := range [][2]string{{"call:", row.Call}, {"answer:", row.Answer}, {done, row.Done}} {
+	for _, fact := range [][2]string{{"call", row.Call}, {"answer", row.Answer}, {c.whatWasDone(c.Attempts[at]), row.Done}} {
 		if fact[1] != "" {
-			parts = append(parts, fact[0]+" "+fact[1])
+			parts = append(parts, fact[0]+": "+fact[1])
 		}
 	}
 	return line(strings.Join(parts, "; "))
+}
+
+// whatWasDone names what an attempt has counted. Only the service knows whether a call that it has served has written anything.
+func (c listCell) whatWasDone(a listed.Attempt) string {
+	switch {
+	case c.Aim.From == selector.Clients:
+		return "call served"
+	case a.Evidence.IsWrite:
+		return "write done"
+	}
+	return "read answered"
 }
 
 // Label is the fault's name in its row. If a limit has cut the attempts short, it counts them, as in "reply lost (8 of 40)".

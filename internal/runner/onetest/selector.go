@@ -2,6 +2,7 @@ package onetest
 
 import (
 	"cmp"
+	"crypto/rand"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -53,9 +54,10 @@ func (s Selector) Env(test string, usual func(name string) string) []string {
 	return env
 }
 
-// UncachedEnv returns the variables that make "go test" run its tests each time. It would otherwise repeat their last output.
+// UncachedEnv returns the variable that makes "go test" run its tests, and not repeat their last output. Its cache depends on GODEBUG, where
+// Go ignores an unknown setting. -count=1 in GOFLAGS would break a Makefile that passes that variable to "go build".
 func UncachedEnv(usual func(name string) string) []string {
-	return []string{withOptions(goOptions, []string{"-count=1"}, usual)}
+	return []string{"GODEBUG=" + strings.TrimPrefix(usual("GODEBUG")+",whitewater="+rand.Text(), ",")}
 }
 
 // NamingEnv returns the variables that make "go test" name its tests.

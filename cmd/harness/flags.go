@@ -55,7 +55,7 @@ func addServices(cmd *cobra.Command, v *launch.Variant) {
 func addTests(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringVar(&v.Tests, "tests", "", "folder with your own load and checks, in place of the system file's key tests")
 	cmd.Flags().StringVar(&v.Suite, "suite", "", "command that runs your existing tests, as in 'pytest e2e': the load during faults, which must pass before and after them")
-	cmd.Flags().StringVar(&v.OneTest, "one-test", "", "command that runs only the test $WHITEWATER_TEST of the suite, which makes a long checklist faster; pytest and go test need none")
+	cmd.Flags().StringVar(&v.OneTest, "one-test", "", "command that runs only the test $WHITEWATER_TEST of the suite, which makes a long checklist faster; pytest, Playwright and go test need none")
 	cmd.Flags().StringVar(&v.SuiteService, "suite-service", "", "service of the compose file that runs your existing tests, as with 'docker compose run': it becomes the suite")
 }
 

@@ -81,6 +81,7 @@ type Wording struct {
 	Text    string `json:"text"`
 	AsCause string `json:"as_cause,omitempty"` // of a further line of output: its Text in a run that ends with this line
 	Pattern string `json:"pattern,omitempty"`  // Text with * for its random parts; "": none is known
+	Former  string `json:"former,omitempty"`   // Text in an earlier release, if that differs
 }
 
 // Failures returns Evidence without the line that only states the Property.

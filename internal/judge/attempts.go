@@ -57,7 +57,7 @@ func TextOf(a attempt.Judged) string {
 func FindingOf(a attempt.Judged) check.Finding {
 	command := runfolder.SuiteCommand(runfolder.ParallelDriver).String()
 	f := check.Finding{Check: plan.FindCommand, Kind: check.KindCommand, Place: check.Place{Code: command}, Said: saidIn(a), Summary: TextOf(a)}
-	addTests(&f, a.Failures, failuresInOtherRuns(a))
+	addTests(&f, a.Failures, failuresInOtherRuns(a), a.Run.Try.Former)
 	if former := a.Run.Try.Former; former != nil {
 		f.FormerGist = former.Gist()
 	}

@@ -17,7 +17,7 @@ func (t *testCommands) addGists(f *check.Finding, x runfolder.Execution) {
 		failures = append(failures, x.Seen.Failures...)
 	}
 	if len(failures) > 0 {
-		addTests(f, failures, failuresAround(x, t.commands.Executions))
+		addTests(f, failures, failuresAround(x, t.commands.Executions), x.Seen.Former)
 		return
 	}
 	gist := x.String() + ": " + cmp.Or(phrase.WithoutValues(x.Said), x.How)

@@ -13,9 +13,9 @@ import (
 )
 
 // addTests gives a finding the gists and wordings of some failed tests. For "others", see [suite.Wording].
-func addTests(f *check.Finding, failures, others []suite.Failure) {
+func addTests(f *check.Finding, failures, others []suite.Failure, whole *suite.Failure) {
 	for _, failure := range failures {
-		w := check.Wording{Gist: failure.Gist()}
+		w := check.Wording{Gist: failure.Gist(), Former: suite.FormerWording(failure, whole)}
 		w.Text, w.Pattern = suite.Wording(failure, others)
 		f.Gists = withGists(f.Gists, w.Gist)
 		f.Wordings = withGists(f.Wordings, w)

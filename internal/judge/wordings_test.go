@@ -19,7 +19,7 @@ func entryOfTest(assertions ...string) string {
 		tries = append(tries, runfolder.Execution{Number: i, Seen: new(suite.Reader).Failed(suite.Try{}, "", []suite.Report{{Text: []byte(report)}})})
 	}
 	var f check.Finding
-	addTests(&f, tries[0].Seen.Failures, failuresAround(tries[0], tries))
+	addTests(&f, tries[0].Seen.Failures, failuresAround(tries[0], tries), nil)
 	return cmp.Or(f.Wordings[0].Pattern, f.Wordings[0].Text)
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // Compared is the values of an assertion whose message lacks them, as under Playwright. They are quoted, and give a failure its direction.
-// Their words never tell two failures apart, because the text of a page has names and times. Known findings do not have them.
+// Their words never tell two failures apart, because the text of a page has names and times. Known findings have only their direction.
 type Compared struct {
 	Expected string `json:"expected,omitempty"`
 	Received string `json:"received,omitempty"`

@@ -51,7 +51,7 @@ func TestCompared_TellsOnlyTooManyFromTooFew(t *testing.T) {
 func TestCompared_ChangesNoKnownFinding(t *testing.T) {
 	const gist = "suite: pay failed: expect(locator).toHaveCount(expected) failed"
 	f := failureOfPlaywright("toHaveCount", "Expected: 1\nReceived: 2")
-	if text, _ := Wording(f, nil); f.Gist() != gist || text != gist+", at `await expect(list).toHaveCount(want);`" {
+	if text := FormerWording(f, nil); f.Gist() != gist || text != gist+", at `await expect(list).toHaveCount(want);`" {
 		t.Errorf("the gist is %q, and the wording %q", f.Gist(), text)
 	}
 }

@@ -90,7 +90,8 @@ func SameMessage(f, known Failure) bool {
 		return false
 	}
 	if f.template() == known.template() {
-		return f.direction() == known.direction()
+		isOneOlder := (f.Compared == Compared{}) != (known.Compared == Compared{}) // release 0.8 has not stored those values
+		return isOneOlder || f.direction() == known.direction()
 	}
 	lines := strings.Fields(f.Lines)
 	isNew := func(line string) bool { return !strings.Contains(known.Lines, line) }

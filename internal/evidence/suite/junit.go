@@ -98,11 +98,15 @@ func attribute(element xml.StartElement, name string) string {
 // failureOfTodo matches the failure of a test that Node.js expects to fail. Its group is the element in front, which says so.
 var failureOfTodo = regexp.MustCompile(`(<skipped type="todo"[^<]*)<failure\b[^<]*</failure>`)
 
+// PytestReport is the name of the report that the harness asks pytest for.
+const PytestReport = "whitewater-pytest.xml"
+
 func resultsOfJUnit(reports []Report) (all results) {
 	all.named = map[string]int{}
 	ofUser, ofReporter := byWriter(reports)
 	known := testsOfUser{}
-	all.wasWhole = len(ofUser) == 0 && len(ofReporter) > 0
+	isChosenByUser := func(r Report) bool { return r.Name != PytestReport } // a setting that pytest never reads has once turned that off
+	all.wasWhole = len(reports) > 0 && !slices.ContainsFunc(ofUser, isChosenByUser)
 	for _, report := range slices.Concat(ofUser, ofReporter) {
 		if err := all.addReport(report, known); err != nil {
 			all.unread = append(all.unread, phrase.Cut(report.Name+": "+err.Error(), longestMessage))

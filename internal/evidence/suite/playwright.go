@@ -29,21 +29,25 @@ func byWriter(reports []Report) (ofUser, ofReporter []Report) {
 var projectInName = regexp.MustCompile(`^\[[^\]]*\] `)
 
 // testsOfUser is those in the user's own reports. These are preferred, because known findings quote their words.
-type testsOfUser map[testID]bool
+type testsOfUser map[testID]junit.Status
 
 func (known testsOfUser) add(suites []junit.Suite) {
 	for _, s := range suites {
 		for _, t := range s.Tests {
-			known[testID{t.Classname, t.Name}] = true
-			known[testID{t.Classname, projectInName.ReplaceAllString(t.Name, "")}] = true
+			known[testID{t.Classname, t.Name}] = t.Status
+			known[testID{t.Classname, projectInName.ReplaceAllString(t.Name, "")}] = t.Status
 		}
 		known.add(s.Suites)
 	}
 }
 
-// removeFrom takes the suites of the harness's reporter, which are not nested.
+// removeFrom takes the suites of the harness's reporter, which are not nested. It keeps a failure that a retry has hidden from the user.
 func (known testsOfUser) removeFrom(suites []junit.Suite) {
 	for n, s := range suites {
-		suites[n].Tests = slices.DeleteFunc(s.Tests, func(t junit.Test) bool { return known[testID{t.Classname, t.Name}] })
+		suites[n].Tests = slices.DeleteFunc(s.Tests, func(t junit.Test) bool {
+			status, isKnown := known[testID{t.Classname, t.Name}]
+			isHidden := t.Status == junit.StatusFailed && status == junit.StatusPassed
+			return isKnown && !isHidden
+		})
 	}
 }

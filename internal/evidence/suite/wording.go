@@ -75,5 +75,17 @@ func (f Failure) wordedAs(said string) string {
 		said += ", at `" + strings.ReplaceAll(f.Source, "*", "#") + "`"
 	}
 	plain := Failure{Test: f.Test, Heading: phrase.Stable(f.Heading), Assertion: said}
-	return plain.asGist(Failure{Assertion: phrase.WithoutCircumstances(f.Assertion)}.direction())
+	return plain.asGist(Failure{Assertion: phrase.WithoutCircumstances(f.Assertion), Compared: f.Compared}.direction())
+}
+
+// FormerWording returns the text of [Wording] in release 0.8; "" if that is the same. "whole" is [Try.Former].
+func FormerWording(f Failure, whole *Failure) (text string) {
+	switch {
+	case whole != nil:
+		text, _ = Wording(*whole, nil)
+	case f.Compared.direction() != 0:
+		f.Compared = Compared{}
+		text, _ = Wording(f, nil)
+	}
+	return text
 }

@@ -7,11 +7,12 @@ import (
 	"slices"
 	"strings"
 
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runner/onetest"
 )
 
 // pytestReport is the name of the report that the harness asks for, in [Options.Dir].
-const pytestReport = "whitewater-pytest.xml"
+const pytestReport = suite.PytestReport
 
 // noReports takes away the plugin that writes reports. pytest then refuses the option for one.
 const noReports = "no:junitxml"

@@ -36,7 +36,7 @@ func (e Entry) matches(s Sighting) bool {
 }
 
 func (e Entry) hasWordsOf(part check.Wording) bool {
-	return fits(e.Failed, part.Text) || (part.AsCause != "" && fits(e.Failed, part.AsCause))
+	return slices.ContainsFunc([]string{part.Text, part.AsCause, part.Former}, func(text string) bool { return text != "" && fits(e.Failed, text) })
 }
 
 func (e Entry) matchesWhole(s Sighting) bool {

@@ -27,7 +27,8 @@ func (a *api) chargeOnceAfter(step func() error) action {
 		}
 		stepErr := step()
 		amounts, err := a.statement(id)
-		if err = errors.Join(stepErr, err); err != nil || amounts != "" {
+		err = errors.Join(stepErr, err)
+		if err != nil || amounts != "" {
 			return err
 		}
 		return a.charge(id)

@@ -49,7 +49,7 @@ func tillLists() []tillList {
 		{"open-breaker", "--faults lose,lose-reply", cleanPass("a later call meets a circuit breaker that is still open").saying("✓ reply lost")},
 		{"dead-pool", "--faults lose,lose-reply", cleanPass("a later call meets a dead connection of the pool").saying("✓ reply lost")},
 		{"graphql-error", "--faults lose,lose-reply", cleanPass("an error inside a 200 is an error").saying("✓ reply lost")},
-		{"double-gives-an-error", "--faults lose-reply", fail("a later call has read the double charge").saying(replyLost).saying("has not met the fault")},
+		{"double-gives-an-error", "--faults lose-reply", fail("a later call has read the double charge").saying(replyLost).saying("no outage explains that")},
 		{"browser-repeats", "--faults lose-reply", fail("both calls charge").saying("200 when it was sent again; call served: twice")},
 		{"flaky", "--faults lose,lose-reply", pass("a test also fails without faults").saying("✓ not done")},
 	}

@@ -105,6 +105,8 @@ func (m meeting) doubtAbout(c Call) string {
 	before, isPlanned := m.last.counterpart(c)
 	isOtherSuccess := isPlanned && before.Error == "" && before.status() != c.status()
 	switch {
+	case m.work.Name == "" && c.wasLeftEarly() && m.hasError(c): // nothing shows whether that was a short timeout
+		return fmt.Sprintf("`%s` was left without a reply", c.Name)
 	case c.Opaque || c.isError():
 		return ""
 	case c.isRedirect() && before.isRedirect() && c.Target != before.Target:

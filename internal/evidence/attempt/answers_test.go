@@ -36,6 +36,11 @@ func TestCompare_ALaterErrorExplainsOnlyIfItsCallMetTheOutage(t *testing.T) {
 	if got := factsOf("GET=200 log get GET=200 log", "GET=200 log !-get GET=503 log"); len(got.Refusals) == 0 {
 		t.Errorf("with a cold cache and an open circuit breaker: %+v", got)
 	}
+	for answer, explains := range map[string]bool{"500": false, "503": true} {
+		if got := factsOf("POST=201 pay GET=200", "POST=201 !-pay GET="+answer); (len(got.Refusals) > 0) != explains {
+			t.Errorf("a call that never asks another service gets %s: %+v", answer, got)
+		}
+	}
 	if got := factsOf("POST=201 &pay GET=200 get", "POST=201 &!pay &pay GET=500 get"); len(got.Refusals) > 0 {
 		t.Errorf("after a job that was done twice: %+v", got)
 	}
@@ -148,6 +153,10 @@ func TestCompare_CallsThatTheSuiteHasLeft(t *testing.T) {
 		got := baselineOf("POST=201 pay GET=200").Compare(run, hit, hit.Sent)
 		if (len(got.Refusals) > 0) != c.explains || got.Unexplained != "" {
 			t.Errorf("%s: %+v", name, got)
+		}
+		got = baselineOf("POST=201 pay GET=200").Compare(run, request.Hit{}, hit.Sent)
+		if len(got.Refusals) == 0 && got.Rejection == "" {
+			t.Errorf("%s, after a fault at no request: %+v", name, got)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func (b *Baseline) Compare(t *Traffic, hit request.Hit, began int64) Facts {
 	mayTellLater := m.mayTellLater(f)
 	refused, others := m.errors(mayTellLater || slices.ContainsFunc(t.calls, m.wasHitForGood))
 	if len(others) > 0 {
-		f.Unexplained = others[0].Error + ", although that call has not met the fault"
+		f.Unexplained = others[0].Error + ", and no outage explains that"
 	}
 	for _, c := range refused[:min(len(refused), mostRefusals)] {
 		f.Refusals = append(f.Refusals, c.Error)

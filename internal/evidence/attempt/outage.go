@@ -20,11 +20,15 @@ func (m meeting) isOfOutage(c Call) bool {
 	if c.IsStream && c.IsLeft { // a test that fails leaves its streams
 		return m.hasFailedWork(c)
 	}
-	hasAsked := slices.ContainsFunc(m.t.workFor(c), func(w Work) bool { return w.Trouble <= Rejected })
-	if c.IsLeft || c.isLimited() || !hasAsked || m.hasFailedWork(c) {
+	usual := m.last.byName[c.Name]
+	hasAsked := slices.ContainsFunc(m.t.workFor(c), isAnswered)
+	isTurnedAway := !hasAsked && (len(usual) == 0 || c.Answer == "503") // a service may refuse all calls while another is away
+	if c.IsLeft || c.isLimited() || isTurnedAway || m.hasFailedWork(c) {
 		return true
 	}
-	return slices.ContainsFunc(m.last.byName[c.Name], func(at int) bool { return m.avoids(c, m.last.calls[at], m.isAtCallee) })
+	return slices.ContainsFunc(usual, func(at int) bool {
+		return m.avoids(c, m.last.calls[at], m.isAtCallee) || m.avoids(c, m.last.calls[at], isAnswered)
+	})
 }
 
 // hasMetOutage reports whether the outage may have changed an answer that is no error.
@@ -40,6 +44,8 @@ func (m meeting) avoidsOnlyTheHit(c Call) bool {
 	before, isPlanned := m.last.counterpart(c)
 	return isPlanned && m.avoids(c, before, func(w Work) bool { return w.Route == m.work.Route })
 }
+
+func isAnswered(w Work) bool { return w.Trouble <= Rejected }
 
 func (m meeting) isAtCallee(w Work) bool { return w.To == m.work.To }
 

@@ -33,7 +33,7 @@ func (r Record) afterError(all Verdict, calm suite.Study) Verdict {
 func (v Verdict) stoppedOrWentOn(isAlone bool) Verdict {
 	run := v.Run
 	isOfSameTest := run.IsReadBack || isAlone || run.Try.HasOneTest()
-	hasNamedError := slices.ContainsFunc(v.Failures, run.Try.IsErrorNamedBy)
+	hasNamedError := slices.ContainsFunc(v.Failures, run.isRefusalNamedBy)
 	hasGoneOn := run.NextRead != "" && isOfSameTest && !hasNamedError
 	if !hasGoneOn || len(v.Failures) == 0 {
 		return v.is(Reported, "")
@@ -46,9 +46,9 @@ func (r Record) afterOtherAnswer(all Verdict, calm suite.Study) Verdict {
 	run := all.Run
 	_, isHalfDone := r.Action.Clean()
 	hasControl := isHalfDone && len(run.MoreWork) > 0
-	v := all.without(func(f suite.Failure) bool { return run.Repeated != "" && !hasControl && run.Try.IsErrorNamedBy(f) }) // a runner has repeated its test
+	v := all.without(func(f suite.Failure) bool { return !hasControl && run.Repeated != "" && run.isRefusalNamedBy(f) }) // a runner has repeated its test
 	odd := v.is(Odd, run.otherAnswer())
-	wrong := v.is(Wrong, odd.Why+", and this was done more often than usual: "+strings.Join(run.MoreWork, ", "))
+	wrong := v.is(Wrong, odd.Why+"; done more often than usual: "+strings.Join(run.MoreWork, ", "))
 	switch {
 	case len(v.Failures) == 0:
 		return all.is(Reported, "")
@@ -59,6 +59,8 @@ func (r Record) afterOtherAnswer(all Verdict, calm suite.Study) Verdict {
 	}
 	return wrong
 }
+
+func (run Run) isRefusalNamedBy(f suite.Failure) bool { return run.Try.IsErrorNamedBy(f, run.Refusals) }
 
 func (run Run) otherAnswer() string {
 	if run.Repeated != "" {

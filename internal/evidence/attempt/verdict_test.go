@@ -110,6 +110,8 @@ func TestDecide_ATestThatGoesOnAfterItsError(t *testing.T) {
 	missing, quotes := suite.Failure{Test: "save", Assertion: "0 == 1"}, suite.Failure{Test: "save", Assertion: "503 == 200"}
 	facts := Facts{Refusals: []string{"`PUT /a` got 503"}, NextRead: "GET /a"}
 	alone, named := ran(Faulty, missing).with(facts), ran(Faulty, quotes).with(facts)
+	namesTheRead := ran(Faulty, suite.Failure{Test: "save", Assertion: "404 == 200"}).with(facts)
+	namesTheRead.Try.Errors = append(namesTheRead.Try.Errors, "`GET /a` got 404")
 	amongOthers := alone.but(func(r *Run) { r.Try.Tests = 3 })
 	readsBack := amongOthers.but(func(r *Run) { r.IsReadBack = true })
 	wantDecisions(t, map[string]decision{
@@ -118,6 +120,7 @@ func TestDecide_ATestThatGoesOnAfterItsError(t *testing.T) {
 		"after a crash":           {of(request.KillCaller, alone, alone), Odd, ""},
 		"the control fails too":   {of(request.LoseReply, alone, ran(Clean, missing).with(facts), alone), Odd, ""},
 		"it may be the next test": {of(request.Lose, amongOthers), Reported, ""},
+		"it names a later status": {of(request.Lose, namesTheRead, namesTheRead), Odd, ""},
 		"it names the error":      {of(request.Lose, named), Reported, ""},
 	})
 }

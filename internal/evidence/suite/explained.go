@@ -58,10 +58,10 @@ func (t Try) HasWaited() bool {
 	return len(t.Waits) > 0 && slices.ContainsFunc(t.Failures, func(f Failure) bool { return !f.IsBrief })
 }
 
-// IsErrorNamedBy reports whether a test speaks of an error that its try has got.
-func (t Try) IsErrorNamedBy(f Failure) bool {
-	isQuoted := f.quotesOneOf(t.Errors) || f.quotesRedirect(t.Errors)
-	return isQuoted || f.endsWithOneOf(t.Errors) || f.isTimeoutOfClient(t)
+// IsErrorNamedBy reports whether a test speaks of one of some errors that its try has got.
+func (t Try) IsErrorNamedBy(f Failure, errors []string) bool {
+	isQuoted := f.quotesOneOf(errors) || f.quotesRedirect(errors)
+	return isQuoted || f.endsWithOneOf(errors) || f.isTimeoutOfClient(t)
 }
 
 // HasOneTest reports whether a single test has run, and has failed.

@@ -36,7 +36,7 @@ func TestCompare_ALaterErrorExplainsOnlyIfItsCallMetTheOutage(t *testing.T) {
 	if got := factsOf("GET=200 log get GET=200 log", "GET=200 log !-get GET=503 log"); len(got.Refusals) == 0 {
 		t.Errorf("with a cold cache and an open circuit breaker: %+v", got)
 	}
-	for answer, explains := range map[string]bool{"500": false, "503": true} {
+	for answer, explains := range map[string]bool{"500": false, "502": true, "503": true} {
 		if got := factsOf("POST=201 pay GET=200", "POST=201 !-pay GET="+answer); (len(got.Refusals) > 0) != explains {
 			t.Errorf("a call that never asks another service gets %s: %+v", answer, got)
 		}
@@ -170,6 +170,7 @@ func TestCompare_AServiceInTheMiddleIsJudgedByItsRequests(t *testing.T) {
 		"it has got its data":          {then: request.LoseReply},
 		"its data is wrong":            {inner: Rejected, then: request.LoseReply},
 		"the fault may hold its locks": {inner: Rejected, then: request.LeaveDead, explains: true},
+		"its store misses a row":       {inner: Failed, then: request.Lose},
 		"its store cannot work":        {inner: Declined, then: request.LoseReply, explains: true},
 	} {
 		run, hit := trafficOf("POST=201 !pay pay GET=500 get", 0)
@@ -210,5 +211,13 @@ func BenchmarkCompare(b *testing.B) {
 				usual.Compare(run, hit, hit.Sent)
 			}
 		})
+	}
+}
+
+func TestCompare_A4xxMayStandForThe500OfAnOpenBreaker(t *testing.T) {
+	run, hit := trafficOf("POST=201 !-pay pay GET=401 log", 0)
+	run.work[len(run.work)-1].Trouble = Failed
+	if got := baselineOf("POST=201 pay GET=200 log get").Compare(run, hit, hit.Sent); got.Rejection != "`GET` got 401" {
+		t.Errorf("%+v", got)
 	}
 }

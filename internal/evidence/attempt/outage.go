@@ -22,7 +22,8 @@ func (m meeting) isOfOutage(c Call) bool {
 	}
 	usual := m.last.byName[c.Name]
 	hasAsked := slices.ContainsFunc(m.t.workFor(c), isAnswered)
-	isTurnedAway := !hasAsked && (len(usual) == 0 || c.Answer == "503") // a service may refuse all calls while another is away
+	saysUnavailable := c.Refused && c.Answer != "500"
+	isTurnedAway := !hasAsked && (len(usual) == 0 || saysUnavailable) // a service may refuse all calls while another is away
 	if c.IsLeft || c.isLimited() || isTurnedAway || m.hasFailedWork(c) {
 		return true
 	}
@@ -32,10 +33,11 @@ func (m meeting) isOfOutage(c Call) bool {
 }
 
 // hasMetOutage reports whether the outage may have changed an answer that is no error.
-// A 4xx does not count for what it has avoided, because a service that misses its data also stops early.
+// A 4xx does not count for what it has avoided, because a service that misses its data also stops early, unless it stands for a 500.
 func (m meeting) hasMetOutage(c Call) bool {
 	before, isPlanned := m.last.counterpart(c)
-	mayHaveAvoided := isPlanned && c.Error == ""
+	passesErrorOn := slices.ContainsFunc(m.t.workFor(c), func(w Work) bool { return w.Trouble == Failed })
+	mayHaveAvoided := isPlanned && (c.Error == "" || passesErrorOn)
 	return m.hasFailedWork(c) || (mayHaveAvoided && m.avoids(c, before, m.isAtCallee))
 }
 
@@ -59,7 +61,8 @@ func (m meeting) hasFailedWork(c Call) bool {
 	all := m.t.workFor(c)
 	mayHoldLocks := !m.hit.Then.Breaks() || m.hit.Then == request.LeaveDead // the callee still believes in the connection
 	return slices.ContainsFunc(all, func(w Work) bool {
-		mayBeOutage := w.Trouble == Declined || (w.Trouble == Rejected && mayHoldLocks && m.isAtCallee(w))
+		mayBeOfData := w.Trouble == Failed || w.Trouble == Rejected
+		mayBeOutage := w.Trouble == Declined || (mayBeOfData && mayHoldLocks && m.isAtCallee(w))
 		return w.Trouble == Unanswered || (mayBeOutage && !slices.ContainsFunc(all, w.isAtCallerOf))
 	})
 }

@@ -54,7 +54,8 @@ type Trouble int
 
 // The troubles. The zero value means none.
 const (
-	Rejected   Trouble = iota + 1 // its callee has answered with an error about the request or the data
+	Failed     Trouble = iota + 1 // its callee has answered 500, which may be about its data or an outage
+	Rejected                      // its callee has answered with an error about the request or the data
 	Declined                      // its callee has said that it cannot work
 	Unanswered                    // it has got no reply
 )

@@ -98,8 +98,8 @@ func troubleOf(one request.Record) attempt.Trouble {
 		return attempt.Unanswered
 	case one.Outcome != request.Error:
 		return 0
-	case one.Status == "500": // that is also how a service says that its data is wrong
-		return attempt.Rejected
+	case one.Status == "500":
+		return attempt.Failed
 	case protocols.Meaning(one) == request.Unavailable || one.Status == "429":
 		return attempt.Declined
 	}

@@ -145,12 +145,13 @@ func (all *results) addReport(report Report, known testsOfUser) error {
 	}
 	all.isReported = all.isReported || len(suites) > 0
 	all.wasWhole = all.wasWhole || isRepaired
+	flaky := flakyFailures(text)
 	if report.isOfOwnReporter() {
 		known.removeFrom(suites)
 	} else {
-		known.add(suites)
+		known.add(suites, flaky)
 	}
-	all.addSuites(suites, flakyFailures(text))
+	all.addSuites(suites, flaky)
 	return nil
 }
 

@@ -31,13 +31,16 @@ var projectInName = regexp.MustCompile(`^\[[^\]]*\] `)
 // testsOfUser is those in the user's own reports. These are preferred, because known findings quote their words.
 type testsOfUser map[testID]junit.Status
 
-func (known testsOfUser) add(suites []junit.Suite) {
+func (known testsOfUser) add(suites []junit.Suite, flaky map[testID]error) {
 	for _, s := range suites {
 		for _, t := range s.Tests {
+			if _, hasFailedOnce := flaky[testID{t.Classname, t.Name}]; hasFailedOnce {
+				t.Status = junit.StatusFailed
+			}
 			known[testID{t.Classname, t.Name}] = t.Status
 			known[testID{t.Classname, projectInName.ReplaceAllString(t.Name, "")}] = t.Status
 		}
-		known.add(s.Suites)
+		known.add(s.Suites, flaky)
 	}
 }
 

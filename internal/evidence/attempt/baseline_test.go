@@ -78,7 +78,7 @@ func TestBaseline_Compare(t *testing.T) {
 		"POST=302 !-pay":               {Evidence: shows("302", 0, false), Rejection: "`POST` got a redirect"},
 		"POST=201 !pay GET=404":        {Evidence: once},
 		"POST=200 !-pay":               {Evidence: shows("200", 0, true), Rejection: "`POST` got 200 in place of 201"},
-		"POST=503 !-pay POST=201 pay":  {Evidence: repeated, Refusals: refusal, Repeated: "POST", Slowed: Delay{"POST", 2, time.Second}},
+		"POST=503 !-pay POST=201 pay":  {Evidence: repeated, Refusals: refusal, Repeated: "POST", IsOvercome: true, RepeatsWrite: true, Slowed: Delay{"POST", 2, time.Second}},
 		"GET=503 POST=201 !pay":        {Evidence: once, Refusals: refusal, IsDisturbed: true},
 		"POST=201~~ !pay GET=200~":     {Evidence: once, Slowed: Delay{Call: "POST", Nth: 1, Took: 4 * time.Second}},
 		"POST=201 &!pay &pay":          {Evidence: Evidence{Done: 2, Usual: 1, IsWrite: true, IsMasked: true}, IsOfJob: true},

@@ -88,9 +88,9 @@ type Facts struct {
 	// Doubled names the effects that were done more often than usual, in a run that has failed.
 	Doubled []string `json:"doubled,omitempty"`
 
-	// Release 0.8 has stored these in place of Repeated and MoreWork.
-	FormerOvercome     bool `json:"overcome,omitempty"`
-	FormerRepeatsWrite bool `json:"repeats_write,omitempty"`
+	// IsOvercome means that there is a Repeated, and RepeatsWrite that one of those calls was a write. Release 0.8 has stored only these.
+	IsOvercome   bool `json:"overcome,omitempty"`
+	RepeatsWrite bool `json:"repeats_write,omitempty"`
 }
 
 // Delay is the time that the nth call of a name has taken.
@@ -122,7 +122,8 @@ func (r Record) withRuns(change func(*Run)) Record {
 func (r Record) migrated() Record {
 	_, isHalfDone := r.Action.Clean()
 	return r.withRuns(func(run *Run) {
-		if !run.FormerOvercome || !run.FormerRepeatsWrite {
+		isOfRelease := run.IsOvercome && run.Repeated == ""
+		if !isOfRelease || !run.RepeatsWrite {
 			return
 		}
 		run.Repeated = cmp.Or(run.Evidence.Call, "a write")

@@ -44,6 +44,8 @@ func (m meeting) addRepeat(f *Facts, refused []Call) {
 	first := sent[at]
 	repeats := m.repeatsOf(first)
 	f.Repeated = first.Name
+	f.IsOvercome = true
+	f.RepeatsWrite = slices.ContainsFunc(sent, func(c Call) bool { return c.Writes })
 	f.MoreWork = m.doneByBoth(first, repeats)
 	if first.Sent != m.hit.Call {
 		return

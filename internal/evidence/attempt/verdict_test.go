@@ -15,7 +15,7 @@ func (run Run) with(f Facts) Run {
 	run.Facts = f
 	for _, text := range f.Refusals {
 		run.Try.Errors = append(run.Try.Errors, text)
-		if f.Repeated != "" || f.FormerOvercome {
+		if f.Repeated != "" || f.IsOvercome {
 			run.Try.Retried++
 		} else {
 			run.Try.Stops = append(run.Try.Stops, suite.Stop{Error: text, Refused: true})
@@ -132,7 +132,7 @@ func TestDecide_AfterAnotherAnswer(t *testing.T) {
 	doubled := repeated.but(func(r *Run) { r.MoreWork = charge })
 	redirected := ran(Faulty, twice).with(Facts{Rejection: "a redirect", MoreWork: charge})
 	rerun := doubled.but(func(r *Run) { r.Try.Failures = []suite.Failure{{Test: "total", Assertion: "503 == 201"}} })
-	stored := ran(Faulty, twice).with(Facts{Refusals: errs, FormerOvercome: true, FormerRepeatsWrite: true, Doubled: charge})
+	stored := ran(Faulty, twice).with(Facts{Refusals: errs, IsOvercome: true, RepeatsWrite: true, Doubled: charge})
 	wantDecisions(t, map[string]decision{
 		"the repeat is refused":   {of(loseReply, repeated, repeated), Odd, ""},
 		"it does the work again":  {of(loseReply, doubled, ran(Clean), doubled), Wrong, ""},

@@ -33,6 +33,8 @@ func newChecklistCommand() *cobra.Command {
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+
 		"a fault as the output prints it, such as reply-lost or restart, or request for all at requests; the output names those that the list lacks")
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the faults")
+	flags.StringVar(&f.On, "on", "local", "where to try the faults: local or slurm")
+	flags.IntVar(&f.Jobs, "jobs", 0, "number of tasks with --on slurm")
 	flags.IntVar(&f.Parallel, "parallel", hunt.ThisHost().Parallel(), "number of systems at the same time; without this flag, up to three times as many while the host is idle")
 	addKnownFindings(cmd, &f.Choices)
 	addServices(cmd, &f.Variant)

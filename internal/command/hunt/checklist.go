@@ -14,7 +14,7 @@ import (
 // Checklist returns the command "harness checklist" before its flags are read.
 func Checklist() *Command {
 	// The seed only names the folder, and gives the test commands theirs. All shards have the same.
-	f := &Command{isChecklist: true, ShrinkFor: 5 * time.Minute, Strategy: DefaultStrategy, On: "local"}
+	f := &Command{isChecklist: true, ShrinkFor: 5 * time.Minute, Strategy: DefaultStrategy}
 	f.Seed = 1
 	f.Control = true
 	return f

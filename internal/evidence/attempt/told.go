@@ -18,15 +18,14 @@ func (r Record) afterError(all Verdict, calm suite.Study) Verdict {
 	_, isHalfDone := r.Action.Clean()
 	v := all.without(func(f suite.Failure) bool { return calm.IsStoppedByError(run.Try, f, isHalfDone) })
 	mayHaveDependents := len(run.Refusals) == 1 && run.Nth > 0 && len(all.Failures) > 1
+	hasControl := (isHalfDone || mayHaveDependents) && !r.Action.Kills() // no control has the errors of a crash
 	switch {
-	case len(v.Failures) == 0, r.Action.Kills(): // no control has the errors of a crash
+	case len(v.Failures) == 0, !hasControl:
 		return explained
 	case isHalfDone:
 		return r.byClean(v.is(Wrong, phrase.NeedsTheWork), explained, calm)
-	case mayHaveDependents:
-		return r.byRefusal(v, explained)
 	}
-	return explained
+	return r.byRefusal(v, explained)
 }
 
 // stoppedOrWentOn returns the verdict on failures that only the error has caused. A page may have hidden that error from its user.
@@ -49,15 +48,14 @@ func (r Record) afterOtherAnswer(all Verdict, calm suite.Study) Verdict {
 	v := all.without(func(f suite.Failure) bool { return !hasControl && run.Repeated != "" && run.isRefusalNamedBy(f) }) // a runner has repeated its test
 	odd := v.is(Odd, run.otherAnswer())
 	wrong := v.is(Wrong, odd.Why+"; done more often than usual: "+strings.Join(run.MoreWork, ", "))
+	reported := all.is(Reported, "")
 	switch {
-	case len(v.Failures) == 0:
-		return all.is(Reported, "")
-	case len(run.MoreWork) == 0:
-		return odd
 	case hasControl:
 		return r.byClean(wrong, odd, calm)
+	case len(run.MoreWork) > 0:
+		return wrong.or(reported)
 	}
-	return wrong
+	return odd.or(reported)
 }
 
 func (run Run) isRefusalNamedBy(f suite.Failure) bool { return run.Try.IsErrorNamedBy(f, run.Refusals) }
@@ -75,19 +73,26 @@ func (run Run) otherAnswer() string {
 // byClean asks the control for half-done work. It returns "explained" if the failures come without any work too.
 func (r Record) byClean(v, explained Verdict, calm suite.Study) Verdict {
 	const noControl = "no control could show whether it has only failed on its error"
-	run, controls := v.Run, r.runsAs(Clean)
-	if len(controls) == 0 {
-		return v.is(Odd, noControl).needs(Clean)
-	}
-	control := controls[0]
-	if !control.isWhole() {
-		return v.is(Odd, noControl)
-	}
+	run := v.Run
+	control, missing := r.control(Clean)
 	others := calm.Unusual(control.Try)
 	mayHitAnyTest := run.IsTangled && r.Test == ""
-	if (len(others) > 0 || mayHitAnyTest) && !slices.ContainsFunc(others, run.Try.HasTestOf) {
-		return byOtherTest(v.is(Odd, noControl), explained, control)
+	mayHaveHitOtherTest := (len(others) > 0 || mayHitAnyTest) && !slices.ContainsFunc(others, run.Try.HasTestOf)
+	switch {
+	case !control.isWhole():
+		return v.is(Odd, noControl).needs(missing)
+	case run.endedOnOtherErrors(control):
+		return explained
+	case mayHaveHitOtherTest: // as happens among parallel ones; such a control can accuse nobody
+		rest := v.without(func(f suite.Failure) bool { return suite.IsInAnyTest(f, []suite.Try{control.Try}) })
+		return rest.is(Odd, noControl).or(explained)
 	}
+	return r.bySameTest(v, control, calm).or(explained)
+}
+
+// bySameTest keeps the failures that need the work. It takes a control that has hit the same test as the fault.
+func (r Record) bySameTest(v Verdict, control Run, calm suite.Study) Verdict {
+	run := v.Run
 	hasSameErrors := slices.Equal(run.Refusals, control.Refusals)
 	if hasSameErrors && r.Action.Is(request.LoseReply, request.CloseReply) { // the caller cannot tell these from their controls
 		v = v.without(func(f suite.Failure) bool { return suite.Explains(control.Try, f) })
@@ -96,21 +101,10 @@ func (r Record) byClean(v, explained Verdict, calm suite.Study) Verdict {
 	}
 	mayBeStatus := func(f suite.Failure) bool { return suite.MayQuoteError(run.Try, f) && control.Try.HasTestOf(f) }
 	switch {
-	case len(v.Failures) == 0, run.endedOnOtherErrors(control):
-		return explained
 	case len(v.Failures) < len(calm.Unusual(run.Try)):
 		return v.is(Odd, "it may have found the data of another test, which got an error although the work was done")
 	case len(v.without(mayBeStatus).Failures) == 0:
 		return v.is(Odd, "that may be only its error, but it fails elsewhere if no work is done: let it check the status first")
-	}
-	return v
-}
-
-// byOtherTest takes a control whose error may have gone to another test, as happens among parallel ones. It can accuse nobody.
-func byOtherTest(v, reported Verdict, control Run) Verdict {
-	v = v.without(func(f suite.Failure) bool { return suite.IsInAnyTest(f, []suite.Try{control.Try}) })
-	if len(v.Failures) == 0 || v.Run.endedOnOtherErrors(control) {
-		return reported
 	}
 	return v
 }
@@ -122,15 +116,12 @@ func (run Run) endedOnOtherErrors(control Run) bool {
 
 // byRefusal tells a test that only depends on the one with the error from a test that has met what the failed call left behind.
 func (r Record) byRefusal(v, reported Verdict) Verdict {
-	controls := r.runsAs(Refused)
-	if len(controls) == 0 {
-		return reported.needs(Refused)
+	control, missing := r.control(Refused)
+	if !control.Hit || !control.Try.HasFailed() {
+		return reported.needs(missing)
 	}
-	v = v.without(controls[0].Try.HasTestOf)
-	if len(v.Failures) == 0 || !controls[0].Hit || !controls[0].Try.HasFailed() {
-		return reported
-	}
-	return v.is(Odd, "another test got the error, and this one passes if that call does no work at all")
+	rest := v.without(control.Try.HasTestOf)
+	return rest.is(Odd, "another test got the error, and this one passes if that call does no work at all").or(reported)
 }
 
 // isWhole reports whether a control has hit, and has ended by itself.

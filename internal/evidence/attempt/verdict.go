@@ -83,6 +83,14 @@ func (v Verdict) without(has func(suite.Failure) bool) Verdict {
 	return v
 }
 
+// or returns another verdict if no failure is left.
+func (v Verdict) or(other Verdict) Verdict {
+	if len(v.Failures) == 0 {
+		return other
+	}
+	return v
+}
+
 // Decide returns the verdict so far. "calm" has the suite's runs without faults from before the attempt.
 func (r Record) Decide(calm suite.Study) Verdict {
 	r, calm = r.migrated().withStableNames(calm)
@@ -95,10 +103,7 @@ func (r Record) Decide(calm suite.Study) Verdict {
 	if v.Needs != "" || v.Run.Try.IsEmpty || (v.Outcome != Wrong && v.Outcome != Odd) {
 		return v
 	}
-	if explained, isOver := r.byDelay(&v); isOver {
-		return explained
-	}
-	return r.byRecurrence(v, faulty[1:])
+	return r.confirm(v, faulty[1:])
 }
 
 // ownRuns returns those with the fault that count.
@@ -108,6 +113,15 @@ func (r Record) ownRuns() []Run {
 		return faulty[1:]
 	}
 	return faulty
+}
+
+// control returns the first run in a role. If that is still to be made, it returns an empty run and the role.
+func (r Record) control(role Role) (run Run, missing Role) {
+	all := r.runsAs(role)
+	if len(all) == 0 {
+		return Run{}, role
+	}
+	return all[0], ""
 }
 
 // withStableNames takes a failure that has come again in another test, as under a random order or with random names.
@@ -168,60 +182,68 @@ func (r Record) atFirstSight(run Run, calm suite.Study) Verdict {
 	return v.is(Wrong, cmp.Or(run.Unexplained, phrase.WithoutError))
 }
 
-// byDelay takes the failures from v that mere slowness causes, too. It reports whether that decides the attempt, or a control is missing.
-func (r Record) byDelay(v *Verdict) (explained Verdict, isOver bool) {
-	for _, role := range r.delaysOf(v.Run) {
-		controls := r.runsAs(role)
-		if len(controls) == 0 {
-			return v.is(Undecided, "").needs(role), true
-		}
-		rest := v.without(controls[0].Try.Shows)
+// confirm takes the failures from v that mere slowness causes, too. The others must recur.
+func (r Record) confirm(v Verdict, repeats []Run) Verdict {
+	for _, slow := range r.delaysOf(v.Run) {
+		control, missing := r.control(slow.role)
+		rest := v.without(control.Try.Shows)
 		switch {
+		case missing != "":
+			return v.is(Undecided, "").needs(missing)
 		case len(rest.Failures) == 0 && slices.ContainsFunc(v.Failures, suite.Failure.LacksCause):
-			return v.is(Odd, "it also fails if a service is merely slow: turn reruns off to tell these apart"), true
-		case len(rest.Failures) == 0 && role == Stalled:
-			return v.lateOrLost(), true
+			return v.is(Odd, "it also fails if a service is merely slow: turn reruns off to tell these apart")
 		case len(rest.Failures) == 0:
-			return v.is(Late, ""), true
-		case !controls[0].isWhole(), v.Run.Evidence.IsSeries && v.Run.Try.HasWaited(): // a series delays work at many places
+			return slow.explain(v)
+		case !control.isWhole(), v.Run.Evidence.IsSeries && v.Run.Try.HasWaited(): // a series delays work at many places
 			rest = rest.is(Odd, "no control could show whether it has only waited too briefly")
 		}
-		*v = rest
+		v = rest
 	}
-	return Verdict{}, false
+	return r.byRecurrence(v, repeats)
 }
 
-func (r Record) delaysOf(run Run) (roles []Role) {
+// slowness is a control in which nothing breaks, with the verdict on tests that fail in it too.
+type slowness struct {
+	role    Role
+	explain func(Verdict) Verdict
+}
+
+func (r Record) delaysOf(run Run) (all []slowness) {
 	if run.Slowed.Call != "" {
-		roles = append(roles, SlowCall)
+		all = append(all, slowness{SlowCall, Verdict.late})
 	}
 	if r.HasJobs || run.IsOfJob {
-		roles = append(roles, Stalled)
+		all = append(all, slowness{Stalled, Verdict.lateOrLost})
 	}
-	return roles
+	return all
 }
+
+func (v Verdict) late() Verdict { return v.is(Late, "") }
 
 func (v Verdict) lateOrLost() Verdict {
 	if v.Run.WasDoneInTime {
 		return v.is(Odd, "the work was done while it still waited, but more often than usual")
 	}
 	if len(v.Run.Missing) == 0 || v.Run.Evidence.IsSeries { // every queue gives up at some point
-		return v.is(Late, "")
+		return v.late()
 	}
 	return v.is(Lost, "this work was not done within the time for recovery: "+strings.Join(v.Run.Missing, ", "))
 }
 
-// byRecurrence gives a failure further chances once it has proved to be no flake. Jobs can overtake each other, so a fault may hit another.
+// byRecurrence keeps the failures that the last repeat of the fault has, too.
 func (r Record) byRecurrence(v Verdict, repeats []Run) Verdict {
 	if len(repeats) == 0 {
 		return v.is(Undecided, "").needs(Faulty)
 	}
 	last := repeats[len(repeats)-1]
-	recurring := v.without(func(f suite.Failure) bool { return !last.Try.Has(f) })
+	recurring := v.without(func(f suite.Failure) bool { return !last.Hit || !last.Try.Has(f) })
+	return recurring.or(r.unconfirmed(v, repeats))
+}
+
+// unconfirmed gives a failure further chances once it has proved to be no flake. Jobs can overtake each other, so a fault may hit another.
+func (r Record) unconfirmed(v Verdict, repeats []Run) Verdict {
 	v = v.is(Odd, "but that did not recur with the same fault")
 	switch {
-	case len(recurring.Failures) > 0 && last.Hit:
-		return recurring
 	case len(r.runsAs(Calm)) < CalmRuns:
 		return v.needs(Calm)
 	case len(repeats) < mostRepeats:

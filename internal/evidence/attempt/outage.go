@@ -17,48 +17,50 @@ func (c Call) wasLeftEarly() bool {
 // isOfOutage reports whether the outage explains the error of a call. It does unless the service has got all that it asked for.
 // Any call of that name shows what it may need, because a cache can be cold after the fault.
 func (m meeting) isOfOutage(c Call) bool {
+	work := m.t.workFor(c)
 	if c.IsStream && c.IsLeft { // a test that fails leaves its streams
-		return m.hasFailedWork(c)
+		return m.hasFailed(work)
 	}
 	usual := m.last.byName[c.Name]
-	hasAsked := slices.ContainsFunc(m.t.workFor(c), isAnswered)
+	hasAsked := slices.ContainsFunc(work, isAnswered)
 	saysUnavailable := c.Refused && c.Answer != "500"
 	isTurnedAway := !hasAsked && (len(usual) == 0 || saysUnavailable) // a service may refuse all calls while another is away
-	if c.IsLeft || c.isLimited() || isTurnedAway || m.hasFailedWork(c) {
+	if c.IsLeft || c.isLimited() || isTurnedAway || m.hasFailed(work) {
 		return true
 	}
 	return slices.ContainsFunc(usual, func(at int) bool {
-		return m.avoids(c, m.last.calls[at], m.isAtCallee) || m.avoids(c, m.last.calls[at], isAnswered)
+		usualWork := m.last.workFor(m.last.calls[at])
+		return avoids(work, usualWork, m.isAtCallee) || avoids(work, usualWork, isAnswered)
 	})
 }
 
 // hasMetOutage reports whether the outage may have changed an answer that is no error.
 // A 4xx does not count for what it has avoided, because a service that misses its data also stops early, unless it stands for a 500.
 func (m meeting) hasMetOutage(c Call) bool {
+	work := m.t.workFor(c)
 	before, isPlanned := m.last.counterpart(c)
-	passesErrorOn := slices.ContainsFunc(m.t.workFor(c), func(w Work) bool { return w.Trouble == Failed })
+	passesErrorOn := slices.ContainsFunc(work, func(w Work) bool { return w.Trouble == Failed })
 	mayHaveAvoided := isPlanned && (c.Error == "" || passesErrorOn)
-	return m.hasFailedWork(c) || (mayHaveAvoided && m.avoids(c, before, m.isAtCallee))
+	return m.hasFailed(work) || (mayHaveAvoided && avoids(work, m.last.workFor(before), m.isAtCallee))
 }
 
 // avoidsOnlyTheHit reports whether a call lacks the request that was hit. That can be a circuit breaker for it, or missing data.
 func (m meeting) avoidsOnlyTheHit(c Call) bool {
 	before, isPlanned := m.last.counterpart(c)
-	return isPlanned && m.avoids(c, before, func(w Work) bool { return w.Route == m.work.Route })
+	return isPlanned && avoids(m.t.workFor(c), m.last.workFor(before), func(w Work) bool { return w.Route == m.work.Route })
 }
 
 func isAnswered(w Work) bool { return w.Trouble <= Rejected }
 
 func (m meeting) isAtCallee(w Work) bool { return w.To == m.work.To }
 
-// avoids reports whether a call has caused none of some requests, although one of the baseline has.
-func (m meeting) avoids(c, before Call, is func(Work) bool) bool {
-	return slices.ContainsFunc(m.last.workFor(before), is) && !slices.ContainsFunc(m.t.workFor(c), is)
+// avoids reports whether the work for a call has none of some requests, although that for one of the baseline has.
+func avoids(work, usual []Work, is func(Work) bool) bool {
+	return slices.ContainsFunc(usual, is) && !slices.ContainsFunc(work, is)
 }
 
-// hasFailedWork reports whether a request for a call has failed. A service that has asked others is judged by those, and not by its answer.
-func (m meeting) hasFailedWork(c Call) bool {
-	all := m.t.workFor(c)
+// hasFailed reports whether one of the requests for a call has failed. A service that has asked others is judged by those, and not by its answer.
+func (m meeting) hasFailed(all []Work) bool {
 	mayHoldLocks := !m.hit.Then.Breaks() || m.hit.Then == request.LeaveDead // the callee still believes in the connection
 	return slices.ContainsFunc(all, func(w Work) bool {
 		mayBeOfData := w.Trouble == Failed || w.Trouble == Rejected

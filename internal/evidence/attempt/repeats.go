@@ -52,8 +52,11 @@ func (m meeting) addRepeat(f *Facts, refused []Call) {
 	}
 	f.Evidence.AnswerToRepeat = repeats[len(repeats)-1].Answer
 	f.Evidence.IsMasked = len(f.MoreWork) > 0
-	for _, c := range repeats {
-		f.Evidence.Done += m.t.count(func(w Work) bool { return w.Call == c.Sent && w.IsDone })[m.work.Route]
+	for _, w := range m.t.work { // the hit may be at the call itself, which byCall does not have
+		isServed := w.Route == m.work.Route && w.IsDone
+		if isServed && slices.ContainsFunc(repeats, func(c Call) bool { return c.Sent == w.Call }) {
+			f.Evidence.Done++
+		}
 	}
 }
 

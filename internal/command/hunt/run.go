@@ -5,18 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"time"
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/capacity"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/huntpage"
-	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
 	"whitewater/internal/cluster"
@@ -167,32 +163,4 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 
 func (f *Command) again() string {
 	return f.launcher.Assignments() + shell.Program() + " " + shell.Join(append(f.words("out", "dir"), "--dir="+f.Dir)...)
-}
-
-// submit lets Slurm run the shards.
-func (f *Command) submit(ctx context.Context, stop time.Time) (check.Verdict, error) {
-	self, err := os.Executable()
-	if err != nil {
-		return "", err
-	}
-	if begun, _ := filepath.Glob(filepath.Join(f.Dir, "shard-*")); f.Dir != "" && f.Seed == 0 && len(begun) > 0 {
-		if old, err := huntfolder.Open(begun[0]); err == nil {
-			f.Seed = old.Manifest.Seed
-		}
-	}
-	f.place(1, 1)
-	words := append([]string{self}, f.words("on", "jobs", "out", "dir", "shard")...)
-	const shrinks, margin = 3, 10 * time.Minute
-	array := slurm.Array{Dir: f.Dir, Tasks: f.Jobs, Limit: f.For + shrinks*f.ShrinkFor + margin, Words: words}
-	if f.Flags.Changed("parallel") {
-		array.Memory = int64(f.Parallel) * capacity.MemoryPerRun
-	}
-	if !stop.IsZero() { // tasks wait in the queue, so they get a time; the rest is for the merge
-		array.Words = append(append([]string{self}, f.words("on", "jobs", "out", "dir", "shard", "deadline")...), "--deadline="+stop.Format(time.RFC3339))
-		array.Limit = min(array.Limit, time.Until(stop))
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithDeadline(ctx, stop.Add(f.end.Sub(stop)/3))
-		defer cancel()
-	}
-	return huntOnSlurm(ctx, f.Stdout, array, words)
 }

@@ -5,11 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"strconv"
 	"time"
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/capacity"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
@@ -18,6 +21,34 @@ import (
 
 // ErrNotBegun is returned for a hunt on Slurm that was interrupted in the queue.
 var ErrNotBegun = errors.New("interrupted before a task had begun")
+
+// submit lets Slurm run the shards.
+func (f *Command) submit(ctx context.Context, stop time.Time) (check.Verdict, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	if begun, _ := filepath.Glob(filepath.Join(f.Dir, "shard-*")); f.Dir != "" && f.Seed == 0 && len(begun) > 0 {
+		if old, err := huntfolder.Open(begun[0]); err == nil {
+			f.Seed = old.Manifest.Seed
+		}
+	}
+	f.place(1, 1)
+	words := append([]string{self}, f.words("on", "jobs", "out", "dir", "shard")...)
+	const shrinks, margin = 3, 10 * time.Minute
+	array := slurm.Array{Dir: f.Dir, Tasks: f.Jobs, Limit: f.For + shrinks*f.ShrinkFor + margin, Words: words}
+	if f.Flags.Changed("parallel") {
+		array.Memory = int64(f.Parallel) * capacity.MemoryPerRun
+	}
+	if !stop.IsZero() { // tasks wait in the queue, so they get a time; the rest is for the merge
+		array.Words = append(append([]string{self}, f.words("on", "jobs", "out", "dir", "shard", "deadline")...), "--deadline="+stop.Format(time.RFC3339))
+		array.Limit = min(array.Limit, time.Until(stop))
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, stop.Add(f.end.Sub(stop)/3))
+		defer cancel()
+	}
+	return huntOnSlurm(ctx, f.Stdout, array, words)
+}
 
 // huntOnSlurm runs a hunt as a job array with one task for each shard, and merges the shards into its folder. words is the command
 // that continues the hunt, without the flags for Slurm.

@@ -26,7 +26,7 @@ hunt-test: programs ## let a short hunt find and shrink a bug that is planted in
 	@scripts/hunt-planted $(BIN)/harness $(OUT) $(SEED)
 
 .PHONY: slurm-test
-slurm-test: build ## hunt on a real Slurm, with a task that is killed: deploy/hunt/README.md
+slurm-test: build ## run a hunt and a checklist on a real Slurm, interrupt and continue them: deploy/hunt/README.md
 	$(GO) test -vet=off -count=1 -v -run '^TestSlurm$$' ./deploy/hunt -engines
 
 .PHONY: recipes-test

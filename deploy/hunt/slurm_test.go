@@ -39,6 +39,7 @@ ReturnToService=2
 NodeName=localhost NodeAddr=127.0.0.1 CPUs=4 RealMemory=8192
 PartitionName=main Nodes=ALL Default=YES
 PartitionName=other Nodes=ALL
+PartitionName=short Nodes=ALL MaxTime=30
 `
 
 func startSlurm(t *testing.T) {
@@ -70,6 +71,8 @@ func TestSlurm(t *testing.T) {
 	t.Run("cancel", cancel)
 	t.Run("refusal", refusal)
 	t.Run("harness", wholeHunt)
+	t.Run("checklist", wholeChecklist)
+	t.Run("too long", tooLong)
 }
 
 // submit runs a script as each task. Its arguments are --shard I/N --dir DIR.

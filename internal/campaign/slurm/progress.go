@@ -4,14 +4,16 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"unicode"
 
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 )
 
-// Progress counts the runs in the shards' folders while they grow.
+// Progress counts the runs or the faults in the shards' folders while they grow.
 type Progress struct {
 	job     *Job
 	offsets map[int]int64 // by task
@@ -24,8 +26,18 @@ func NewProgress(j *Job) *Progress {
 	return &Progress{job: j, offsets: map[int]int64{}, causes: map[string]bool{}}
 }
 
-// Look reads the new runs. It returns a text about the tasks and the failures, and the number of runs, which changes more often.
-func (p *Progress) Look(tasks []Task) (text string, runs int) {
+// Look reads the folders. It returns how much is done, and a text about the failures and the tasks, which changes less often.
+func (p *Progress) Look(tasks []Task) (done, state string) {
+	var failures string
+	if p.job.IsChecklist {
+		done, failures = p.countFaults()
+	} else {
+		done, failures = p.countRuns()
+	}
+	return done, failures + "; " + countTasks(tasks)
+}
+
+func countTasks(tasks []Task) string {
 	var waiting, active, ended int
 	var reason string
 	for _, t := range tasks {
@@ -40,9 +52,28 @@ func (p *Progress) Look(tasks []Task) (text string, runs int) {
 		default:
 			active++
 		}
-		p.read(t.Number)
 	}
-	return fmt.Sprintf("distinct failures: %d; tasks: %d running, %d ended, %d waiting%s", len(p.causes), active, ended, waiting, reason), p.runs
+	return fmt.Sprintf("tasks: %d running, %d ended, %d waiting%s", active, ended, waiting, reason)
+}
+
+// countFaults leaves out the shards that have no list yet.
+func (p *Progress) countFaults() (done, failures string) {
+	var all huntfolder.Checklist
+	for task := 1; task <= p.job.Tasks; task++ {
+		list, err := (&huntfolder.Folder{Dir: p.job.ShardDir(task)}).Checklist()
+		if err == nil && list != nil {
+			all.Entries = append(all.Entries, list.Entries...)
+		}
+	}
+	tried := all.Size() - all.Count(listed.Untried)
+	return fmt.Sprintf("faults: %d of %d tried", tried, all.Size()), fmt.Sprint("failed: ", all.Count(listed.Failed))
+}
+
+func (p *Progress) countRuns() (done, failures string) {
+	for task := 1; task <= p.job.Tasks; task++ {
+		p.read(task)
+	}
+	return fmt.Sprint("runs: ", p.runs), fmt.Sprint("distinct failures: ", len(p.causes))
 }
 
 // read ignores a folder that cannot be read. The merge reports it.
@@ -55,6 +86,16 @@ func (p *Progress) read(task int) {
 			p.causes[r.Cause] = true
 		}
 	}
+}
+
+// Obstacle says why tasks will never begin, and what to do. It returns "" if they only wait for their turn.
+func (j *Job) Obstacle(tasks []Task) string {
+	isTooLong := func(t Task) bool { return t.Waits() && t.Reason == "PartitionTimeLimit" }
+	if !slices.ContainsFunc(tasks, isTooLong) {
+		return ""
+	}
+	return fmt.Sprintf("the job asks for %s, which its partition does not allow: press Ctrl-C, and lower --for, "+
+		"or set SBATCH_TIMELIMIT or SBATCH_PARTITION", j.length())
 }
 
 // Troubles returns a line for each way in which tasks ended without a verdict, with the end of one of their logs.

@@ -31,7 +31,7 @@ func TestScript_PassesWordsUnchanged(t *testing.T) {
 	if want := strings.Join(words, "|") + "|--shard|3/5|--dir|/a b/shard-3|"; err != nil || string(got) != want {
 		t.Errorf("got %q, %v; want %q", got, err, want)
 	}
-	if !strings.Contains(script, "#SBATCH --time=4\n") {
+	if !strings.Contains(script, "#SBATCH --job-name=hunt --time=4\n") {
 		t.Error(script)
 	}
 }

@@ -27,13 +27,23 @@ const (
 	defaultCPUs  = "2"
 )
 
-// Array describes the tasks of a hunt.
+// Array describes the tasks of a hunt or a checklist.
 type Array struct {
+	IsChecklist bool
+
 	Dir    string
 	Tasks  int
-	Limit  time.Duration // how long a task may need
+	Limit  time.Duration // how long a task may need; 0: nobody knows, so it gets the default of its partition
 	Memory int64         // the bytes that a task needs at least
 	Words  []string      // the command of a task, without --shard and --dir
+}
+
+// Name returns the name of the job, which is also the word for it in messages.
+func (a Array) Name() string {
+	if a.IsChecklist {
+		return "checklist"
+	}
+	return "hunt"
 }
 
 // ShardDir returns the folder of a task. Tasks count from 1.
@@ -73,7 +83,7 @@ func Submit(a Array) (*Job, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: the job asks for %s, each with %s processors for %s: change --jobs or --for, or set "+
 			"SBATCH_PARTITION, SBATCH_ACCOUNT, SBATCH_CPUS_PER_TASK or SBATCH_MEM_PER_NODE",
-			err, plural.Count(a.Tasks, "task"), cpus, plural.Count(a.minutes(), "minute"))
+			err, plural.Count(a.Tasks, "task"), cpus, a.length())
 	}
 	output = strings.TrimSpace(output)
 	id, cluster, _ := strings.Cut(output[strings.LastIndexByte(output, '\n')+1:], ";") // a site's wrapper may print lines before it
@@ -94,15 +104,29 @@ func (a Array) memoryFlags(cpus string) []string {
 
 func (a Array) minutes() int { return int(math.Ceil(a.Limit.Minutes())) + spareMinutes }
 
+// length says for how long the job asks. sbatch prefers its variable to the script.
+func (a Array) length() string {
+	if limit := os.Getenv("SBATCH_TIMELIMIT"); limit != "" {
+		return "SBATCH_TIMELIMIT=" + limit
+	}
+	if a.Limit == 0 {
+		return "the default time"
+	}
+	return plural.Count(a.minutes(), "minute")
+}
+
 // script returns the batch script. SBATCH_* variables override the options in it. The harness replaces the shell, so that a signal to
 // the batch step reaches the harness alone.
 func (a Array) script(dir string) string {
+	options := "--job-name=" + a.Name()
+	if a.Limit != 0 {
+		options += fmt.Sprintf(" --time=%d", a.minutes())
+	}
 	return fmt.Sprintf(`#!/bin/sh
-#SBATCH --job-name=hunt
-#SBATCH --time=%d
+#SBATCH %s
 #SBATCH --signal=B:TERM@60
 exec %s --shard "$SLURM_ARRAY_TASK_ID/%d" --dir %s"$SLURM_ARRAY_TASK_ID"
-`, a.minutes(), shell.Join(a.Words...), a.Tasks, shell.Quote(filepath.Join(dir, "shard-")))
+`, options, shell.Join(a.Words...), a.Tasks, shell.Quote(filepath.Join(dir, "shard-")))
 }
 
 // Log returns the file with the output of a task.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"whitewater/internal/base/shell"
@@ -35,21 +36,27 @@ func Merge(dirs []string, into string, out, warnings io.Writer) (check.Verdict, 
 func mergeAndAdvise(out io.Writer, dir string, inputs []*huntfolder.Folder) (check.Verdict, error) {
 	again := continuation(inputs, dir)
 	verdict, err := mergeHunts(out, dir, inputs, again)
-	if err != nil || verdict != check.Unknown || again == "" {
-		return verdict, err
-	}
-	merged, err := huntfolder.Open(dir)
-	if err != nil {
-		return verdict, err
-	}
-	s, err := merged.Summary()
-	if err == nil && s.Checklist != nil && s.Checklist.Count(listed.Untried) > 0 {
+	if verdict == check.Unknown && again != "" && hasUntried(dir) {
 		fmt.Fprintf(out, "to continue: %s\n", shell.Visible(again))
 	}
 	return verdict, err
 }
 
-// continuation turns the command of a checklist's shard into the one that continues the merge in dir. It returns "" for a hunt.
+// hasUntried reports whether dir has a checklist with faults that are not yet tried. A merge also counts those that no shard has listed.
+// The merge itself reports a folder that cannot be read.
+func hasUntried(dir string) bool {
+	folder, err := huntfolder.Open(dir)
+	if err != nil || !folder.Manifest.IsChecklist {
+		return false
+	}
+	s, err := folder.Summary()
+	return err == nil && s.Checklist != nil && s.Checklist.Count(listed.Untried) > 0
+}
+
+// slurmFlags matches what [Command.runArray] puts before --dir.
+var slurmFlags = regexp.MustCompile(` --on=slurm --jobs=\d+$`)
+
+// continuation turns the command of a checklist's shard or job into the one that continues the merge in dir. It returns "" for a hunt.
 func continuation(inputs []*huntfolder.Folder, dir string) string {
 	m := inputs[0].Manifest
 	end := max(strings.LastIndex(m.Again, " --dir="), strings.LastIndex(m.Again, " '--dir=")) // see Command.again
@@ -57,7 +64,7 @@ func continuation(inputs []*huntfolder.Folder, dir string) string {
 		return ""
 	}
 	whole := strings.Replace(m.Again[:end], fmt.Sprintf(" --shard=%d/%d", m.Shard, m.Shards), "", 1)
-	return whole + " " + shell.Quote("--dir="+dir)
+	return slurmFlags.ReplaceAllString(whole, "") + " " + shell.Quote("--dir="+dir)
 }
 
 // findHunts opens the hunts in and below some folders. A folder without one is only a warning while there are others, because a shard

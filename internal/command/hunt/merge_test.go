@@ -10,6 +10,7 @@ func TestContinuation_OfAMergeHasNoShard(t *testing.T) {
 	for again, want := range map[string]string{
 		"harness checklist a.yaml --shard=2/3 '--suite=e2e --shard=2/3' --dir=two": "harness checklist a.yaml '--suite=e2e --shard=2/3' '--dir=all 3'",
 		"harness checklist a.yaml '--dir=an earlier merge'":                        "harness checklist a.yaml '--dir=all 3'",
+		"harness checklist a.yaml --on=slurm --jobs=3 --dir=big":                   "harness checklist a.yaml '--dir=all 3'",
 		"": "",
 	} {
 		shard := &huntfolder.Folder{Manifest: huntfolder.Manifest{IsChecklist: true, Shard: 2, Shards: 3, Again: again}}

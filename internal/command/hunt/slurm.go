@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign/capacity"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
@@ -35,8 +37,7 @@ func (f *Command) submit(ctx context.Context, stop time.Time) (check.Verdict, er
 	}
 	f.place(1, 1)
 	words := append([]string{self}, f.words("on", "jobs", "out", "dir", "shard")...)
-	const shrinks, margin = 3, 10 * time.Minute
-	array := slurm.Array{Dir: f.Dir, Tasks: f.Jobs, Limit: f.For + shrinks*f.ShrinkFor + margin, Words: words}
+	array := slurm.Array{IsChecklist: f.isChecklist, Dir: f.Dir, Tasks: f.Jobs, Limit: f.taskLimit(), Words: words}
 	if f.Flags.Changed("parallel") {
 		array.Memory = int64(f.Parallel) * capacity.MemoryPerRun
 	}
@@ -47,14 +48,28 @@ func (f *Command) submit(ctx context.Context, stop time.Time) (check.Verdict, er
 		ctx, cancel = context.WithDeadline(ctx, stop.Add(f.end.Sub(stop)/3))
 		defer cancel()
 	}
-	return huntOnSlurm(ctx, f.Stdout, array, words)
+	verdict, err := f.runArray(ctx, array, words)
+	if f.isChecklist && errors.Is(err, ErrNotBegun) {
+		fmt.Fprintln(f.Stdout, err)
+		return check.Unknown, nil
+	}
+	return verdict, err
 }
 
-// huntOnSlurm runs a hunt as a job array with one task for each shard, and merges the shards into its folder. words is the command
-// that continues the hunt, without the flags for Slurm.
-func huntOnSlurm(ctx context.Context, out io.Writer, array slurm.Array, words []string) (check.Verdict, error) {
-	dir, jobs := array.Dir, array.Tasks
-	if err := checkShards(dir, jobs); err != nil {
+// taskLimit returns [slurm.Array.Limit]. A checklist's default of --for is no estimate, and many partitions would never start so long a job.
+func (f *Command) taskLimit() time.Duration {
+	if f.isChecklist && !f.Flags.Changed("for") {
+		return 0
+	}
+	const shrinks, margin = 3, 10 * time.Minute
+	return f.For + shrinks*f.ShrinkFor + margin
+}
+
+// runArray runs a job array with one task for each shard, and merges the shards into its folder. words is the command that continues
+// them, without the flags for Slurm.
+func (f *Command) runArray(ctx context.Context, array slurm.Array, words []string) (check.Verdict, error) {
+	out, dir := f.Stdout, array.Dir
+	if err := checkShards(array); err != nil {
 		return "", err
 	}
 	job, err := slurm.Submit(array)
@@ -79,10 +94,17 @@ func huntOnSlurm(ctx context.Context, out io.Writer, array slurm.Array, words []
 	case err != nil:
 		return "", err
 	}
-	again := shell.Join(words...) + " " + shell.Join("--on=slurm", "--jobs="+strconv.Itoa(jobs), "--dir="+dir)
+	again := shell.Join(words...) + " " + shell.Join("--on=slurm", "--jobs="+strconv.Itoa(array.Tasks), "--dir="+dir)
+	isInterrupted := ctx.Err() != nil || len(troubles) > 0
+	needsTasks := isInterrupted || slices.ContainsFunc(shards, hasWorkLeft)
+	if f.isChecklist && !needsTasks {
+		again = continuation(shards, dir) // only the merge has the faults that no shard has listed
+	}
 	verdict, err := mergeHunts(out, dir, shards, again)
-	if ctx.Err() != nil || len(troubles) > 0 {
-		fmt.Fprintf(out, "to continue: %s\n", again)
+	hasEndedAsAsked := verdict == check.Pass || (verdict == check.Fail && f.First)
+	isOpen := needsTasks || hasUntried(dir)
+	if isInterrupted || (isOpen && !hasEndedAsAsked) {
+		fmt.Fprintf(out, "to continue: %s\n", shell.Visible(again))
 	}
 	if ctx.Err() != nil {
 		verdict = cutShort(verdict)
@@ -90,19 +112,35 @@ func huntOnSlurm(ctx context.Context, out io.Writer, array slurm.Array, words []
 	return verdict, err
 }
 
-// checkShards refuses a folder whose hunt the tasks could not continue, before they wait in the queue.
-func checkShards(dir string, jobs int) error {
+// hasWorkLeft reports whether a folder is a checklist's shard that its task could continue. A task that gets Slurm's warning before its
+// time limit ends with a verdict, like any other.
+func hasWorkLeft(folder *huntfolder.Folder) bool {
+	m := folder.Manifest
+	if !m.IsChecklist || m.Shard == 0 {
+		return false
+	}
+	list, err := folder.Checklist()
+	hasFaultsLeft := err == nil && list != nil && list.Count(listed.Untried) > 0
+	return hasFaultsLeft || m.Searches[m.Shard].End == huntfolder.Unfinished
+}
+
+// checkShards refuses a folder that the tasks could not continue, before they wait in the queue.
+func checkShards(array slurm.Array) error {
+	dir := array.Dir
 	earlier, err := huntfolder.Find(dir)
 	if err != nil && !errors.Is(err, huntfolder.ErrNoHunt) {
 		return shell.Usage("%w", err)
 	}
 	for _, f := range earlier {
-		if f.Dir == dir && f.Manifest.Shard != 0 {
-			return shell.Usage("the hunt in %s did not run on Slurm: continue it without --on slurm, or choose a new folder", dir)
+		if f.Manifest.IsChecklist != array.IsChecklist {
+			return shell.Usage("the results in %s are not those of a %s: choose a new folder", dir, array.Name())
 		}
-		if f.Manifest.Shards != jobs {
-			return shell.Usage("the hunt in %s has %s: continue it with --jobs %d, or choose a new folder",
-				dir, plural.Count(f.Manifest.Shards, "shard"), f.Manifest.Shards)
+		if f.Dir == dir && f.Manifest.Shard != 0 {
+			return shell.Usage("the %s in %s has run without Slurm: continue it without --on slurm, or choose a new folder", array.Name(), dir)
+		}
+		if f.Manifest.Shards != array.Tasks {
+			return shell.Usage("the %s in %s has %s: continue it with --jobs %d, or choose a new folder",
+				array.Name(), dir, plural.Count(f.Manifest.Shards, "shard"), f.Manifest.Shards)
 		}
 	}
 	return nil
@@ -111,18 +149,24 @@ func checkShards(dir string, jobs int) error {
 // followJob shows a live line until all tasks have ended. Without a terminal, it prints a line when tasks or failures have changed.
 func followJob(ctx context.Context, out io.Writer, job *slurm.Job) ([]slurm.Task, error) {
 	style, progress, started := launch.StyleOf(out), slurm.NewProgress(job), time.Now()
+	var erase string
 	if style.Live {
-		defer fmt.Fprint(out, "\r\x1b[K")
+		erase = "\r\x1b[K"
 	}
-	var shown string
+	defer fmt.Fprint(out, erase)
+	var shown, warned string
 	return job.Follow(ctx, func(tasks []slurm.Task) {
-		state, runs := progress.Look(tasks)
+		if obstacle := job.Obstacle(tasks); obstacle != "" && obstacle != warned {
+			fmt.Fprintf(out, "%swarning: %s\n", erase, obstacle)
+			warned = obstacle
+		}
+		done, state := progress.Look(tasks)
 		if ctx.Err() != nil {
 			state = "cancelling; " + state
 		}
-		line := fmt.Sprintf("%v  runs: %d; %s", time.Since(started).Round(time.Second), runs, state)
+		line := fmt.Sprintf("%v  %s; %s", time.Since(started).Round(time.Second), done, state)
 		if style.Live {
-			fmt.Fprintf(out, "\r\x1b[K%.*s", style.Width-1, line) // a line that wraps could not be erased
+			fmt.Fprintf(out, "%s%.*s", erase, style.Width-1, line) // a line that wraps could not be erased
 		} else if state != shown {
 			fmt.Fprintln(out, line)
 		}

@@ -1,5 +1,5 @@
 // Package hunt contains recipes that spread a hunt over many machines, and their tests. It has no Go code to import. README.md is the
 // manual.
 //
-// The tests start real servers, each test in namespaces of its own. They run only with -engines: make slurm-test, make recipes-test.
+// Tests that start real servers do so in namespaces of their own. They run only with -engines: make slurm-test, make recipes-test.
 package hunt

@@ -35,7 +35,7 @@ func figuresOf(list *huntfolder.Checklist, e ended) []figure {
 	if list.Pass > 0 {
 		whole += fmt.Sprintf(", the time of %.0f passes of the suite", e.took.Seconds()/list.Pass)
 	}
-	open := list.Count(listed.Unjudged, listed.Untried)
+	open := list.Count(listed.Unjudged) + list.Unfinished()
 	return []figure{
 		{"the whole checklist", whole},
 		{"its faults without a verdict", fmt.Sprintf("%d of %d, %.0f %%", open, list.Size(), 100*float64(open)/float64(max(1, list.Size())))},

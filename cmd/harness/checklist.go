@@ -17,7 +17,7 @@ func newChecklistCommand() *cobra.Command {
 		Short: "Try each distinct fault on a system of services once, and name the request behind each bug",
 		Long: "Learn what the services do under your tests, try each distinct fault, and end. Each finding has a scenario of one fault.\n" +
 			"SYSTEM is a compose file or its folder, or a system file with roles. Give it your tests with --suite or --tests.\n" +
-			"Ctrl-C keeps the results, and --dir continues the list.\n\n" +
+			"Ctrl-C makes a last checkpoint, and --dir continues the list.\n\n" +
 			"Exit codes: 0 the whole list was survived or is known, 1 fail, 2 some faults were not tried or not judged, 3 usage, 4 an error of the harness itself.",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args)+min(1, len(f.Files)) != 1 {
@@ -30,6 +30,8 @@ func newChecklistCommand() *cobra.Command {
 	flags.DurationVar(&f.For, "for", 24*time.Hour, "begin no new faults after this time")
 	flags.BoolVar(&f.First, "first", false, "end with the first finding")
 	flags.StringVar(&f.Dir, "dir", "", "folder for the results; a list that is in it is continued (default: a new one in "+launch.DefaultOut+")")
+	flags.StringVar(&f.Since, "since", "", "folder of an earlier list: try its findings first, then what has changed, then the oldest ticks; "+
+		"with --for, the list passes without the rest")
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+
 		"a fault as the output prints it, such as reply-lost or restart, or request for all at requests; the output names those that the list lacks")
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the faults")

@@ -38,6 +38,13 @@ type Listed struct {
 
 	Selection  runfolder.Selection
 	NotCovered []blindspot.Spot
+	Since      *Since // nil: there is no earlier list
+}
+
+// Since counts the faults that come first because of an earlier list.
+type Since struct {
+	Findings, Changed int
+	HasUnblamed       bool // that list had a failure without a fault
 }
 
 // Activity is a run that is under way.

@@ -6,9 +6,10 @@
 //	survey/survey.go                  sees that POST /charges is an effect of api
 //	survey/list.go                    lists the fault; survey/sites.go adds its calls, and survey/picks.go their tests
 //	draft.go                          joins the surveys of all templates
+//	since.go                          adds what an earlier list knows, from ../campaign/memory
 //	list.go                           hands this shard's faults to the driver, and saves their results
 //	listdriver/task.go                makes a task of each site
-//	listdriver/choose.go              picks a task for a running copy of the system, in the order of listdriver/order.go
+//	listdriver/choose.go              picks a task for a running copy of the system, by listdriver/level.go and listdriver/order.go
 //	listdriver/steps.go               writes its step, which listdriver/copy.go adds to the plan, and run.go gives to the runner
 //	../runner/attempts/attempts.go    lets the suite meet the fault
 //	../evidence/attempt/verdict.go    decides what the tests have made of it
@@ -18,5 +19,5 @@
 //	listdriver/findings.go            confirms a suspect alone on a new system
 //	ended.go                          passes its failure to ../campaign/findings
 //	listdriver/task.go                makes the gravest result of the tasks that of the fault
-//	../campaign/huntpage/checklist.go gives that result its mark
+//	../campaign/huntpage/marks.go     gives that result its mark
 package checklist

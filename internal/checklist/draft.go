@@ -5,6 +5,7 @@ import (
 
 	"whitewater/internal/campaign/blindspot"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/memory"
 	"whitewater/internal/checklist/listdriver"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/evidence/suite"
@@ -68,37 +69,53 @@ func withoutRowsOf(items []listed.Fault, rare []string) []string {
 	})
 }
 
-// withEachTest returns the plan of a survey that goes on to run each test alone; nil if it does not. The caller holds the lock.
-func (r *listRun) withEachTest(source survey.Source) (*plan.Plan, error) {
+// withEachTest returns the plan of a survey that goes on to run tests alone; nil if it does not. The caller holds the lock.
+func (r *listRun) withEachTest(folder *runfolder.Folder, selection runfolder.Selection, source survey.Source) (*plan.Plan, error) {
 	l := r.list
-	isWorthIt := l.c.Knowledge.SuiteTime >= suite.ShortPass || source.Survey.IsTangled()
-	isPossible := r.surveyed == nil && l.draft.template() == "" && source.Survey.HasSites()
-	if !isPossible || !isWorthIt || l.isBrief {
+	if r.surveyed == nil {
+		r.surveyed = &source
+		l.suite = memory.Suite{Calls: source.Survey.Calls()}
+		isPossible := l.draft.template() == "" && source.Survey.HasSites() && !l.isBrief
+		mayPay := suite.IsCheaperAlone(0, l.c.Knowledge.SuiteTime) || source.Survey.IsTangled()
+		if !isPossible || !mayPay {
+			return nil, nil
+		}
+		l.runsEachTest = true
+		return r.withSteps(listdriver.EachTest("each-test"))
+	}
+	if len(selection.Tests) == 0 {
 		return nil, nil
 	}
-	r.surveyed = &source
-	l.runsEachTest = true
+	reach, err := survey.NewReach(servicesOf(l.c.Drawer.System), selection.Tests, folder.EachRequest)
+	if err != nil {
+		return nil, err
+	}
+	now, isWhole := reach.Complete(r.surveyed.Survey, l.earlier().Suite)
+	if !isWhole {
+		return r.withSteps(listdriver.EachTest("each-old-test"))
+	}
+	l.suite = now
+	r.surveyed.Reach = reach
+	return nil, nil
+}
+
+func (r *listRun) withSteps(steps []plan.Step) (*plan.Plan, error) {
 	grown := *r.Plan
-	grown.Timeline = slices.Concat(grown.Timeline, listdriver.EachTest())
+	grown.Timeline = slices.Concat(grown.Timeline, steps)
 	return grown.Checked()
 }
 
 // endSurvey makes the list, unless another template needs its survey. The caller holds the lock.
-func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands, source survey.Source) (err error) {
-	l, selection := r.list, commands.Selection
-	if r.surveyed != nil {
-		source = *r.surveyed
+func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands) error {
+	l, selection, source := r.list, commands.Selection, *r.surveyed
+	if l.c.Knowledge.SuiteTime < suite.ShortPass && !source.Survey.IsTangled() { // nobody needs advice
+		selection.WhyNot = ""
 	}
-	if len(selection.Tests) > 0 {
-		source.Reach, err = survey.NewReach(servicesOf(l.c.Drawer.System), selection.Tests, folder.EachRequest)
-		if err != nil {
-			return err
-		}
+	if source.Reach != nil {
 		source.Reach.Untangle(source.Survey)
+		selection.Tests = source.Reach.Tests()
 		l.stored.OneTest = source.Reach.TestTime()
-		for _, t := range selection.Tests {
-			l.stored.Tests = append(l.stored.Tests, t.Name)
-		}
+		l.stored.Tests = l.suite.Names()
 		l.c.Trials.KnowTests(l.stored.Tests)
 	}
 	isWhole, err := l.draft.add(folder, commands, source)

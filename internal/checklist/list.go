@@ -3,7 +3,6 @@ package checklist
 import (
 	"cmp"
 	"errors"
-	"hash/fnv"
 	"math"
 	"slices"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"whitewater/internal/campaign/findings"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/memory"
 	"whitewater/internal/checklist/listdriver"
 	"whitewater/internal/evidence/steady"
 	"whitewater/internal/runfolder"
@@ -26,6 +26,12 @@ const mostSurveys = 3
 // Options of a list. Each function is required.
 type Options struct {
 	Named []string // the kinds of faults that the user has asked for
+
+	Since *memory.Memory // of an earlier list; may be nil
+	// IsShort means that the list may pass without the faults that have not changed since then.
+	IsShort bool
+	// GiveUp ends the runs that go on after [ErrLastCheckpoint]. It may be nil.
+	GiveUp <-chan struct{}
 
 	Listed    func(campaign.Listed)            // the faults are listed
 	Suspected func(faults int, symptom string) // some are tried again, for a failure or a warning
@@ -44,6 +50,10 @@ type List struct {
 	driver  *listdriver.Driver   // nil until a run has shown the requests
 	stored  huntfolder.Checklist // without its entries, and with the time of the calls before this one
 
+	memory *memory.Memory // for the next list; nil until this one is made
+	suite  memory.Suite   // as the survey has seen it
+	pace   pace
+
 	isSurveyed   bool // such a run is under way
 	runsEachTest bool // that run has reached its last step
 	surveys      int
@@ -55,6 +65,7 @@ func Open(c *campaign.Campaign, o Options) (*List, error) {
 	c.For += c.Elapsed()
 	c.Findings.WantsFault = true
 	l := &List{c: c, o: o, draft: newDraft(c.Drawer.System, c.Drawer.Templates)}
+	c.Findings.MayWait = l.goesOnFirst
 	return l, l.recall()
 }
 
@@ -76,6 +87,11 @@ func (l *List) recall() error {
 		return err
 	}
 	l.stored = *earlier
+	l.memory = cmp.Or(l.c.Folder.Memory(), memory.New(l.c.Folder.Manifest.System))
+	l.o.Since = nil
+	if slices.ContainsFunc(earlier.Entries, func(e listed.Result) bool { return e.Pasts != nil }) { // they have what the earlier list knew
+		l.o.Since = l.memory
+	}
 	l.driver = l.newDriver(earlier.Entries)
 	l.c.Knowledge.SuiteTime = findings.Seconds(earlier.Pass)
 	study, err := l.c.Folder.Calibration()
@@ -89,7 +105,7 @@ func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
 	c := l.c
 	o := listdriver.Options{
 		Drawer: c.Drawer, Copies: c.Parallel, BusyCopies: c.Parallel, First: c.First, MayStayOpen: l.isBrief, HalveFor: c.ShrinkFor,
-		IsKnown: c.Findings.Knows, Suspected: l.o.Suspected, Judged: l.o.Judged,
+		IsKnown: c.Findings.Knows, Recall: l.withPast, Suspected: l.o.Suspected, Judged: l.o.Judged,
 	}
 	if one := l.stored.OneTest; one > 0 {
 		o.TestsPerSuite = int(findings.Seconds(l.stored.Pass) / one)
@@ -148,15 +164,19 @@ func (l *List) terms() listdriver.Terms {
 
 // makeList lists the faults of the draft.
 func (l *List) makeList(selection runfolder.Selection) error {
+	faults := slices.Concat(l.draft.faults, l.earlierFollowUps())
+	l.stored.Gone = l.earlier().FindingsOutside(faults)
+	isOwn := l.share()
 	var own []listed.Fault
-	for _, f := range l.draft.faults {
-		if l.isOwn(f) {
+	for _, f := range faults {
+		if isOwn(f) {
 			own = append(own, f)
 		} else {
 			l.stored.OfOthers = append(l.stored.OfOthers, f.Name())
-			l.stored.Others = append(l.stored.Others, f)
+			l.stored.Others = append(l.stored.Others, l.withPast(f))
 		}
 	}
+	l.beginMemory()
 	suite := l.c.Knowledge.SuiteTime
 	l.stored.Pass = suite.Seconds()
 	l.stored.Rare = l.draft.rare
@@ -169,17 +189,11 @@ func (l *List) makeList(selection runfolder.Selection) error {
 		list := l.stored
 		list.Entries = l.driver.Entries()
 		spots := list.NotCovered(l.c.Folder.Manifest)
-		l.o.Listed(campaign.Listed{Faults: len(own), Start: l.stored.Start, Suite: suite, Length: l.progress().Rest, NotCovered: spots, Selection: selection})
+		l.o.Listed(campaign.Listed{
+			Faults: len(own), Start: l.stored.Start, Suite: suite, Length: l.progress().Rest, NotCovered: spots, Selection: selection, Since: l.since(list.Entries),
+		})
 	}
 	return l.save()
-}
-
-// isOwn reports whether a fault belongs to this shard.
-func (l *List) isOwn(i listed.Fault) bool {
-	m := l.c.Folder.Manifest
-	hash := fnv.New32a()
-	hash.Write([]byte(i.Name()))
-	return int(hash.Sum32()%uint32(m.Shards)) == m.Shard-1
 }
 
 // learnStarts takes the times of the services' starts from a run.
@@ -198,12 +212,20 @@ func (l *List) save() error {
 	list := l.stored
 	list.Entries = l.driver.Entries()
 	list.Seconds += time.Since(l.c.Began).Seconds()
+	list.IsShort = l.o.IsShort && l.o.Since != nil
 	if known := l.c.Trials.Calibration(); known != nil {
 		if err := l.c.Folder.SaveCalibration(known.Study); err != nil {
 			return err
 		}
 	}
-	return l.c.Folder.SaveChecklist(list)
+	return errors.Join(l.c.Folder.SaveChecklist(list), l.saveMemory(list))
+}
+
+// goesOnFirst reports whether the list has time for more faults, and knows that the system can pass. A finding is reported at once, so its
+// control runs and its shrinking can wait.
+func (l *List) goesOnFirst() bool {
+	hasTime := l.c.HasTimeForRun() && !l.c.IsClosing()
+	return hasTime && !l.c.First && l.driver != nil && !l.IsOver() && l.driver.HasSurvivor()
 }
 
 // proves reports whether the list itself shows that a failure needs its fault, and no instrument.
@@ -213,18 +235,6 @@ func (l *List) proves(f huntfolder.Failure) bool {
 	}
 	entries := l.driver.Entries()
 	isOfAttempt := f.Broad == trial.BroadOfSuite(runfolder.ParallelDriver) // the suite has passed in between
-	hasSurvived := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Standing == listed.Survived })
 	isInstrumented := slices.ContainsFunc(entries, func(e listed.Result) bool { return e.Kind.HasInstrument() && e.Name() == f.Item })
-	return isOfAttempt || (hasSurvived && !isInstrumented)
-}
-
-func (l *List) progress() listed.Progress {
-	if l.driver == nil {
-		return listed.Progress{RunsEachTest: l.runsEachTest}
-	}
-	timing := l.terms().Timing
-	timing.Suite = findings.Seconds(l.stored.Pass) // as on a processor of its own
-	p := l.driver.Progress(timing)
-	p.Rest /= time.Duration(max(1, l.c.Parallel/2))
-	return p
+	return isOfAttempt || (l.driver.HasSurvivor() && !isInstrumented)
 }

@@ -27,6 +27,9 @@ const surveyTime = 4 * time.Second
 // errNoTimeToHalve is the cause with which a run is cancelled that tries a part of a failed round.
 var errNoTimeToHalve = errors.New("the time to find the fault of a failed round is over")
 
+// ErrLastCheckpoint is the cause with which the context of a list ends if the faults so far should still be judged.
+var ErrLastCheckpoint = errors.New("the user has interrupted the list")
+
 // listRun carries out one copy of the driver. The campaign's lock guards it.
 type listRun struct {
 	*campaign.Course
@@ -35,7 +38,8 @@ type listRun struct {
 	end  time.Time        // when it is cancelled; zero: never
 	err  error            // of the folder's files, between two steps
 
-	surveyed *survey.Source // what it had shown before each test ran alone; nil: they have not
+	surveyed *survey.Source  // what it had shown before any test ran alone; nil: it has not got so far
+	asked    context.Context // when it ends, the run takes no further fault
 	cancel   func()
 	isSpent  bool // it has made its survey, and cannot go on with faults
 }
@@ -85,12 +89,17 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 	}
 	r.Begin()
 	r.Run.Seed = l.seed
+	r.asked = ctx
+	ctx, release := r.untilCheckpoint(ctx)
+	defer release()
 	ctx, cancel := findings.Until(ctx, r.end, errNoTimeToHalve)
 	defer cancel()
 	r.cancel = cancel
 	s := trial.Spec{Stepwise: true, IsOneOfMany: !l.isBrief && !l.c.First}
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
-	if r.copy != nil {
+	if r.copy == nil {
+		s.Remembered = l.earlier().Suite.Names()
+	} else {
 		s.OnlyTest = r.copy.OnlyTest()
 		s.NoStudy = s.OnlyTest != "" || r.copy.OnlyWarns()
 	}
@@ -113,6 +122,25 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 		err = nil
 	}
 	return r.abandon(err)
+}
+
+// untilCheckpoint returns a context that outlasts [ErrLastCheckpoint] if the run has faults that only wait for their checks.
+func (r *listRun) untilCheckpoint(ctx context.Context) (_ context.Context, release func()) {
+	own, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() {
+		needsCheckpoint := func() bool { return r.copy != nil && r.copy.NeedsCheckpoint() }
+		if errors.Is(context.Cause(ctx), ErrLastCheckpoint) && r.list.c.Holds(needsCheckpoint) {
+			select {
+			case <-r.list.o.GiveUp:
+			case <-own.Done():
+			}
+		}
+		cancel(context.Cause(ctx))
+	})
+	return own, func() {
+		stop()
+		cancel(nil)
+	}
 }
 
 // hasFailedCheck reports whether more has failed than a test under a fault. The round of such a test still needs its checks.
@@ -171,7 +199,7 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 	if isChecking {
 		look.Result, judgeErr = l.c.Trials.AtCheckpoint(ctx, folder)
 	}
-	mayGoOn := l.c.MayGoOn()
+	mayGoOn := l.c.MayGoOn() && r.asked.Err() == nil
 	l.c.Lock()
 	defer l.c.Unlock()
 	if ctx.Err() != nil {
@@ -192,12 +220,12 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 		return nil
 	}
 	if r.copy == nil {
-		longer, err := r.withEachTest(look.Source)
+		longer, err := r.withEachTest(folder, commands.Selection, look.Source)
 		if longer != nil {
 			r.Plan = longer
 			return longer
 		}
-		r.err = errors.Join(err, r.endSurvey(folder, commands, look.Source))
+		r.err = errors.Join(err, r.endSurvey(folder, commands))
 		if r.isSpent || r.err != nil {
 			r.cancel()
 			return nil

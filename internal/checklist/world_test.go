@@ -54,6 +54,9 @@ type world struct {
 	change func(*campaign.Options)
 	shown  *atomic.Bool  // if it is not nil, only one run shows the bugs
 	ctrlC  time.Duration // after which the user interrupts the call; 0: never
+	cause  error         // of that
+	since  *huntfolder.Folder
+	more   [][]request.Record // than the shop has
 
 	says         map[string]string         // the test that fails, by the request whose reply is lost; nil: no fault is an attempt
 	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
@@ -85,7 +88,7 @@ func (w world) start(dir string) (*shop, error) {
 		return nil, err
 	}
 	s := &shop{world: w, folder: folder}
-	records, runs := checklisttest.SuiteRuns(3, checklisttest.Shop()...)
+	records, runs := checklisttest.SuiteRuns(3, append(checklisttest.Shop(), w.more...)...)
 	if w.says != nil {
 		for _, run := range runs {
 			s.execute(runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), From: run.From, To: run.To, Outcome: runfolder.Succeeded})
@@ -238,7 +241,7 @@ func huntFolder(t *testing.T) *huntfolder.Folder {
 	return folder
 }
 
-func open(t *testing.T, o campaign.Options) (*campaign.Campaign, *checklist.List) {
+func (w world) open(t *testing.T, o campaign.Options) (*campaign.Campaign, *checklist.List) {
 	t.Helper()
 	c, err := campaign.New(o)
 	if err != nil {
@@ -248,7 +251,11 @@ func open(t *testing.T, o campaign.Options) (*campaign.Campaign, *checklist.List
 	if o.Folder.Manifest.IsChecklist {
 		open = checklist.Open
 	}
-	list, err := open(c, checklist.Options{Listed: func(campaign.Listed) {}, Suspected: func(int, string) {}, Judged: func([]listed.Result) {}})
+	options := checklist.Options{IsShort: o.For < time.Hour, Listed: func(campaign.Listed) {}, Suspected: func(int, string) {}, Judged: func([]listed.Result) {}}
+	if w.since != nil {
+		options.Since = w.since.Memory()
+	}
+	list, err := open(c, options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -286,11 +293,13 @@ func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
 		defer cancel()
+		ctx, interrupt := context.WithCancelCause(ctx)
+		defer interrupt(nil)
 		if w.ctrlC > 0 {
-			defer time.AfterFunc(w.ctrlC, cancel).Stop()
+			defer time.AfterFunc(w.ctrlC, func() { interrupt(w.cause) }).Stop()
 		}
 		began := time.Now()
-		c, list := open(t, o)
+		c, list := w.open(t, o)
 		if _, err := c.Do(ctx, list); err != nil || errors.Is(ctx.Err(), context.DeadlineExceeded) {
 			t.Fatalf("the list ended with %v, and its context with %v", err, ctx.Err())
 		}

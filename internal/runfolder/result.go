@@ -68,6 +68,8 @@ type Result struct {
 	PlantedBug  string `json:"-"`
 	// Gaps are the blind spots of a checklist; set by the caller.
 	Gaps []Gap `json:"-"`
+	// IsSkipped means that it passes without having been tried to its end, and Summary says why; set by the caller.
+	IsSkipped bool `json:"-"`
 }
 
 // Gap is something that was not tested.

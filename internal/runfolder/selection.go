@@ -16,3 +16,6 @@ type SingleTest struct {
 	To        int64  `json:"to"`
 	RunsAlone bool   `json:"alone,omitempty"`
 }
+
+// IsSkipped reports whether the test has not run, because an earlier list knows it.
+func (t SingleTest) IsSkipped() bool { return t.From == 0 }

@@ -26,6 +26,7 @@ func (r *run) watchSuite() testcmd.SuiteWatcher {
 		services[node] = stage.ServiceOf(sys, node)
 	}
 	r.attempts.SeeksFlakes = r.o.Stepwise
+	r.attempts.Remembered = r.o.Remembered
 	r.attempts.Recovery = r.plan.Expect.Recovery.Or(sys.Patience())
 	r.attempts.Recorder = attempts.NewRecorder(services)
 	r.requests.Follow(r.attempts.Recorder.Observe)

@@ -70,6 +70,9 @@ type Manner struct {
 	// OnlyTest is one of Learned.Tests, and takes the place of the suite in the whole run. It may be "".
 	OnlyTest string
 
+	// Remembered has the tests that an earlier list has run alone. The first step that runs each test skips them.
+	Remembered []string
+
 	Learned       Learned
 	Salt          uint64        // gives other seeds to the test commands, while the run makes the same choices
 	NoLastChecks  bool          // the run only observes the suite under faults, and is not judged

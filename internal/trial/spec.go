@@ -30,6 +30,8 @@ type Spec struct {
 	NoStudy bool
 	// OnlyTest is all that the run needs of the suite. It gets the whole suite if that test cannot run alone on a new system.
 	OnlyTest string
+	// Remembered is that of [runner.Manner].
+	Remembered []string
 
 	// See [runner.Options] for these. Each may be nil.
 	Progress  func(stage.Progress)

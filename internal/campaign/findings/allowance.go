@@ -76,6 +76,13 @@ func (k *Keeper) ForgetAllowance() {
 	k.foundAt = time.Time{}
 }
 
+// restartAllowances lets those of all waiting failures begin now. The caller holds the lock.
+func (k *Keeper) restartAllowances() {
+	for cause := range k.printedAt {
+		k.printedAt[cause] = time.Now()
+	}
+}
+
 // endOfShrinking leaves a third of the allowance to control runs that are still to come.
 func (k *Keeper) endOfShrinking(f huntfolder.Failure) time.Time {
 	end := k.allowanceOf(f)

@@ -65,6 +65,8 @@ type Keeper struct {
 	WantsFault bool
 	// IsProven reports whether other runs have shown that a failure needs its fault, and no instrument.
 	IsProven func(huntfolder.Failure) bool
+	// MayWait reports whether control runs and shrinking are put off, so that other runs go on. Their allowance begins afterwards.
+	MayWait func() bool
 
 	o        Options
 	campaign Campaign
@@ -86,6 +88,7 @@ type Keeper struct {
 func Open(o Options, sys *system.System, c Campaign) (*Keeper, error) {
 	k := &Keeper{o: o, campaign: c, system: sys, known: huntfolder.Known{Patterns: o.Known, Accepted: o.Folder.Manifest.Accepted}, printedAt: map[string]time.Time{}}
 	k.IsProven = func(f huntfolder.Failure) bool { return f.Item != "" }
+	k.MayWait = func() bool { return false }
 	failures, err := o.Folder.Failures()
 	for _, f := range failures {
 		if f.IsDoubt() {
@@ -102,6 +105,10 @@ func (k *Keeper) NextWork() func(context.Context) error {
 	isCostly := k.campaign.HasCostlyStarts()
 	k.campaign.Lock()
 	defer k.campaign.Unlock()
+	if k.MayWait() {
+		k.restartAllowances()
+		return nil
+	}
 	for i, f := range k.failures {
 		isControlDear := isCostly || f.Found.Seconds > k.o.ShrinkFor.Seconds()/2 // a control run lasts as long as its plan
 		switch {

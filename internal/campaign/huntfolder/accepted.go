@@ -84,7 +84,7 @@ func (s *Summary) compareWithAccepted(m Manifest, runs []Run) {
 	}
 	s.Notes = append(s.Notes, m.Accepted.Cautions(seen)...)
 	isOneShard := m.Shard != 0 && m.Shards > 1
-	hasGaps := s.Checklist != nil && s.Checklist.Count(listed.Untried, listed.LeftOut) > 0
+	hasGaps := s.Checklist != nil && s.Checklist.Unfinished()+s.Checklist.Count(listed.LeftOut) > 0
 	if isOneShard || hasGaps || len(s.Missing) > 0 || s.Passed+s.Failed == 0 {
 		return
 	}

@@ -37,6 +37,10 @@ type Checklist struct {
 	Others   []listed.Fault `json:"others,omitempty"`
 	// Seconds is how long all calls have taken, with their control runs and repeats.
 	Seconds float64 `json:"seconds,omitempty"`
+	// IsShort means that it follows an earlier list for a limited time. It then passes without the faults that have not changed.
+	IsShort bool `json:"short,omitempty"`
+	// Gone names the faults with an earlier finding that it lacks.
+	Gone []string `json:"gone,omitempty"`
 }
 
 // SaveChecklist writes or replaces the list, atomically.
@@ -53,13 +57,25 @@ func (f *Folder) Checklist() (*Checklist, error) {
 }
 
 // Count returns how many entries have one of some standings.
-func (c *Checklist) Count(standings ...listed.Standing) (n int) {
+func (c *Checklist) Count(standings ...listed.Standing) int {
+	return c.countIf(func(e listed.Result) bool { return slices.Contains(standings, e.Standing) })
+}
+
+// Unfinished returns how many entries still have attempts to make.
+func (c *Checklist) Unfinished() int { return c.countIf(listed.Result.IsUnfinished) }
+
+func (c *Checklist) countIf(is func(listed.Result) bool) (n int) {
 	for _, e := range c.Entries {
-		if slices.Contains(standings, e.Standing) {
+		if is(e) {
 			n++
 		}
 	}
 	return n
+}
+
+// Tried returns how many of its faults were judged at one site or more.
+func (c *Checklist) Tried() int {
+	return c.Size() - c.countIf(func(e listed.Result) bool { return e.Standing == listed.Untried && len(e.Attempts) == 0 })
 }
 
 // Size returns the number of faults, without those that are not applicable.
@@ -75,7 +91,7 @@ func (c *Checklist) NotCovered(m Manifest) []blindspot.Spot {
 	return all.Spots()
 }
 
-// with returns the union of two lists, each of which may be nil. Of two results of a fault, the graver counts.
+// with returns the union of two lists, each of which may be nil. Of two results of a fault, the graver counts, or else the fuller.
 func (c *Checklist) with(other *Checklist) *Checklist {
 	if c == nil || other == nil {
 		return cmp.Or(c, other)
@@ -86,6 +102,8 @@ func (c *Checklist) with(other *Checklist) *Checklist {
 	union.Others = slices.DeleteFunc(slices.Concat(c.Others, other.Others), func(f listed.Fault) bool { return names.add([]string{f.Name()}) == nil })
 	union.Unseen = blindspot.Union(c.Unseen, other.Unseen)
 	union.Tests = seen{}.add(slices.Concat(c.Tests, other.Tests))
+	union.IsShort = c.IsShort && other.IsShort
+	union.Gone = seen{}.add(slices.Concat(c.Gone, other.Gone))
 	union.Pass = max(c.Pass, other.Pass)
 	union.OneTest = max(c.OneTest, other.OneTest)
 	union.Start = max(c.Start, other.Start)
@@ -96,7 +114,7 @@ func (c *Checklist) with(other *Checklist) *Checklist {
 	for _, e := range other.Entries {
 		if i, found := places[e.Name()]; !found {
 			union.Entries = append(union.Entries, e)
-		} else if gravity(e) > gravity(union.Entries[i]) {
+		} else if cmp.Or(cmp.Compare(gravity(e), gravity(union.Entries[i])), cmp.Compare(len(e.Attempts), len(union.Entries[i].Attempts))) > 0 {
 			union.Entries[i] = e
 		}
 	}
@@ -131,7 +149,7 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 			all = append(all, fmt.Sprintf("an unconfirmed failure recurs after %s: %s", e.Fault, e.Text))
 		}
 	}
-	untried, unjudged := c.Count(listed.Untried), c.Count(listed.Unjudged)
+	unfinished, owed, unjudged := c.Unfinished(), c.countIf(listed.Result.IsOwed), c.Count(listed.Unjudged)
 	switch {
 	case !m.IsChecklist:
 	case s.Checklist == nil && len(s.Unknowns) > 0:
@@ -140,16 +158,30 @@ func (s *Summary) doubtsOfList(m Manifest) (all []string) {
 		all = append(all, "no run has shown what the system does")
 	case c.Size() == 0 && (m.Shards == 1 || m.Shard == 0):
 		all = append(all, "there is no fault to try: "+c.whyEmpty(m))
-	case untried > 0:
-		all = append(all, fmt.Sprintf("%d of %s %s not yet tried", untried, plural.Count(c.Size(), "fault"), plural.Agree(untried, "is", "are")))
+	case c.IsShort && owed > 0:
+		all = append(all, fmt.Sprintf("%d of %s %s a verdict after a change or a finding: raise --for, or continue the list",
+			owed, plural.Count(c.Size(), "fault"), plural.Agree(owed, "lacks", "lack")))
+	case c.IsShort && c.Tried() == 0 && c.Size() > 0:
+		all = append(all, "no fault was tried: raise --for")
+	case !c.IsShort && unfinished > 0:
+		all = append(all, c.whatIsLeft())
 	}
 	if m.IsChecklist && s.hasAllShards(m) && len(c.lacking()) > 0 {
 		all = append(all, lacksOnlyNames(c.lacking()))
 	}
-	if m.IsChecklist && unjudged > 0 {
+	if m.IsChecklist && unjudged > 0 && (!c.IsShort || owed > 0) {
 		all = append(all, fmt.Sprintf("%d of %s could not be made or judged", unjudged, plural.Count(c.Size(), "fault")))
 	}
 	return all
+}
+
+func (c *Checklist) whatIsLeft() string {
+	left := c.Unfinished()
+	text := fmt.Sprintf("%d of %s %s not yet tried", left, plural.Count(c.Size(), "fault"), plural.Agree(left, "is", "are"))
+	if left > c.Size()-c.Tried() {
+		text += " at all " + plural.Agree(left, "its", "their") + " sites"
+	}
+	return text
 }
 
 // whyEmpty says why a list has no fault that counts.

@@ -240,7 +240,7 @@ func (u *union) write(out *Folder) error {
 		}
 	}
 	if u.list != nil {
-		if err := out.SaveChecklist(*u.list); err != nil {
+		if err := errors.Join(out.joinMemories(u.folders), out.SaveChecklist(*u.list)); err != nil {
 			return err
 		}
 	}

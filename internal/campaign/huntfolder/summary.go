@@ -2,6 +2,7 @@ package huntfolder
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -132,8 +133,10 @@ func (f *Folder) Summary() (Summary, error) {
 	return s, nil
 }
 
-// SaveSummary writes SummaryFile.
-func (f *Folder) SaveSummary(s Summary) error { return writeJSON(f.path(SummaryFile), s) }
+// SaveSummary writes SummaryFile, and adds to the memory of a list what only a summary shows.
+func (f *Folder) SaveSummary(s Summary) error {
+	return errors.Join(writeJSON(f.path(SummaryFile), s), f.noteUnblamed(s))
+}
 
 func (m Manifest) missing() (shards []int) {
 	for shard := 1; m.Shard == 0 && shard <= m.Shards; shard++ {

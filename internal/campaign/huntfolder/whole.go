@@ -27,8 +27,11 @@ func (c *Checklist) addLacking() {
 	}
 }
 
-// completeList names the faults that no shard of a whole merge has listed. In a checklist, they count as not yet tried.
+// completeList names the faults that the list lacks. Those that no shard of a merged checklist has listed count as not yet tried.
 func (s *Summary) completeList(m Manifest) {
+	if s.Checklist != nil && len(s.Checklist.Gone) > 0 {
+		s.Notes = append(s.Notes, "these findings of the earlier list were not tried, because this one lacks their faults: "+some(s.Checklist.Gone))
+	}
 	if !s.hasAllShards(m) {
 		return
 	}

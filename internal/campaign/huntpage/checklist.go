@@ -16,29 +16,6 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// look is how a standing is shown.
-type look struct{ Mark, Word, Class string }
-
-func lookOf(s listed.Standing) look {
-	switch s {
-	case listed.Survived:
-		return look{"✓", "survived", "pass"}
-	case listed.Warned:
-		return look{"!", "with a warning", "unknown"}
-	case listed.Unjudged:
-		return look{"?", "unjudged", "unknown"}
-	case listed.LeftOut:
-		return look{"↷", "left out", "none"}
-	case listed.Known:
-		return look{"✗", "known", "none"}
-	case listed.Failed:
-		return look{"✗", "failed", "fail"}
-	case listed.NotApplicable:
-		return look{"–", "not applicable", "none"}
-	}
-	return look{"○", "not yet tried", "none"}
-}
-
 // listRow is the faults at one request, one link or one service.
 type listRow struct {
 	Place, Subject string
@@ -65,7 +42,7 @@ func (c listCell) Remark() string {
 }
 
 func (h *Hunt) cellOf(e listed.Result) listCell {
-	c := listCell{Result: e, Look: lookOf(e.Standing)}
+	c := listCell{Result: e, Look: lookAt(e)}
 	if i := slices.IndexFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
 		if example := h.exampleOf(h.Failures[i]); example != nil {
 			c.Report, c.Link, c.Again = example.Report, example.ReportLink, example.Command
@@ -114,23 +91,9 @@ func (h *Hunt) cellsWith(standings ...listed.Standing) (all []listCell) {
 	return all
 }
 
-// listCounts says what has become of the faults, as in "69 survived, 1 failed, 1 with a warning".
-func (h *Hunt) listCounts() string {
-	var parts []string
-	for _, s := range []listed.Standing{
-		listed.Survived, listed.Failed, listed.Known, listed.Warned, listed.Unjudged, listed.LeftOut, listed.Untried,
-	} {
-		if n := h.Checklist.Count(s); n > 0 || s == listed.Survived {
-			parts = append(parts, digits(n)+" "+lookOf(s).Word)
-		}
-	}
-	return strings.Join(parts, ", ")
-}
-
 // listShare says how much of the list a hunt has tried.
 func (h *Hunt) listShare() string {
-	size := h.Checklist.Size()
-	return fmt.Sprintf("%s of the checklist's %s tried", digits(size-h.Checklist.Count(listed.Untried)), count(size, "fault"))
+	return fmt.Sprintf("%s of the checklist's %s tried", digits(h.Checklist.Tried()), count(h.Checklist.Size(), "fault"))
 }
 
 // notesOfList says which of its faults were not tried in full.
@@ -195,7 +158,7 @@ func (h *Hunt) listOnPage() *pageList {
 
 // continuation returns the command that goes on; "" for a list that has nothing left to try.
 func (h *Hunt) continuation() string {
-	isOpen := func(r listed.Result) bool { return r.Standing == listed.Untried || r.IsTriedAgain() }
+	isOpen := func(r listed.Result) bool { return r.IsUnfinished() || r.IsTriedAgain() }
 	if h.isList() && len(h.Missing) == 0 && !slices.ContainsFunc(h.Checklist.Entries, isOpen) {
 		return ""
 	}
@@ -211,7 +174,7 @@ func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 		}
 		c, r := h.cellOf(e), whole
 		r.Scenario, r.Seconds = line(e.Name()), seconds
-		r.Summary = line(cmp.Or(e.Text, c.Look.Word))
+		r.Summary = line(cmp.Or(e.Text, c.Look.Sentence()+c.share()))
 		r.Story = line(c.Happened()) + ": " + r.Summary
 		if facts := c.Facts(); facts != "" && e.Standing == listed.Failed {
 			r.Story += "\n" + facts
@@ -225,8 +188,6 @@ func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 				r.Verdict = check.Unknown
 				r.Findings = inDoubt(runfolder.Instruments, r.Summary)
 			}
-		case listed.Untried, listed.Unjudged:
-			r.Verdict = check.Unknown
 		case listed.LeftOut:
 			r.Verdict = check.Unknown
 			if !slices.ContainsFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) && h.Verdict == check.Pass { // it is known
@@ -234,6 +195,13 @@ func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 			}
 		case listed.Warned, listed.Known:
 			r.Warnings = []runfolder.Warning{{Check: "checklist", Text: r.Story}}
+		}
+		if e.IsUnfinished() || e.Standing == listed.Unjudged {
+			r.IsSkipped = h.Checklist.IsShort && !e.IsOwed()
+			r.Verdict = check.Unknown
+		}
+		if r.IsSkipped {
+			r.Verdict = check.Pass
 		}
 		all = append(all, r)
 	}

@@ -196,7 +196,7 @@ func TestLine_AChecklistHasOneLineWithoutSteps(t *testing.T) {
 		"5 of 9 faults tried; calibration\n":              {9, stage.Progress{Phase: "await-27", Purpose: "calibration"}},
 	} {
 		var out strings.Builder
-		p := campaign.Progress{Left: 1, List: listed.Progress{Faults: c.faults, Tried: 5}, Doing: []campaign.Activity{{Progress: c.run}}}
+		p := campaign.Progress{Left: 1, List: listed.Progress{Faults: c.faults, Begun: 5, Tried: 5}, Doing: []campaign.Activity{{Progress: c.run}}}
 		NewLine(&out, terminal.Style{}, true).showProgress(p)
 		if out.String() != want {
 			t.Errorf("got %q, want %q", &out, want)

@@ -113,17 +113,24 @@ func (c listCell) whatWasDone(a listed.Attempt) string {
 	return "read answered"
 }
 
-// Label is the fault's name in its row. If a limit has cut the attempts short, it counts them, as in "reply lost (8 of 40)".
-func (c listCell) Label() string {
-	if c.Skipped == 0 {
-		return line(c.Title)
+// Label is the fault's name in its row, as in "reply lost (8 of 40)" or "closed on 3 Jan".
+func (c listCell) Label() string { return line(c.Title) + c.Look.day() + c.share() }
+
+// share counts the attempts if a limit or the time has cut them short; "" otherwise. A finding needs no further ones.
+func (c listCell) share() string {
+	lacking := c.Skipped
+	if c.IsUnfinished() {
+		lacking += len(c.Left)
 	}
-	return fmt.Sprintf("%s (%d of %d)", line(c.Title), len(c.Attempts), len(c.Attempts)+c.Skipped)
+	if lacking == 0 || len(c.Attempts) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (%d of %d)", len(c.Attempts), len(c.Attempts)+lacking)
 }
 
 // notesOfLimits explains such a label, if there is one.
 func (h *Hunt) notesOfLimits() (notes []string) {
-	if at := slices.IndexFunc(h.Checklist.Entries, func(e listed.Result) bool { return e.Skipped > 0 }); at >= 0 {
+	if at := slices.IndexFunc(h.Checklist.Entries, func(e listed.Result) bool { return listCell{Result: e}.share() != "" }); at >= 0 {
 		label := listCell{Result: h.Checklist.Entries[at]}.Label()
 		notes = append(notes, fmt.Sprintf("%q means that the fault was tried at only so many of the request's occurrences", label))
 	}

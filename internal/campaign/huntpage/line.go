@@ -149,6 +149,9 @@ func (l *Line) Listed(list campaign.Listed) {
 		text += fmt.Sprintf("the suite passes in %s; ", duration(list.Suite.Seconds()))
 	}
 	l.show(text+fmt.Sprintf("up to %s to try, in about %s", count(list.Faults, "fault"), roughly(list.Length)), true)
+	if list.Since != nil {
+		l.show(describeSince(*list.Since), true)
+	}
 	if text := describeSelection(list.Selection); text != "" {
 		l.show(text, true)
 	}
@@ -156,6 +159,17 @@ func (l *Line) Listed(list campaign.Listed) {
 		l.show(gapOf(s).String(), true)
 	}
 }
+
+func describeSince(s campaign.Since) string {
+	if s.HasUnblamed {
+		return "the earlier list had a failure that no single fault showed, so all faults count as new"
+	}
+	return fmt.Sprintf("first come %s with an earlier finding, then %s that %s new or changed, then the oldest ticks",
+		count(s.Findings, "fault"), digits(s.Changed), plural.Agree(s.Changed, "is", "are"))
+}
+
+// Say prints a line that stays.
+func (l *Line) Say(text string) { l.show(text, true) }
 
 // Suspected announces that one fault is being confirmed, or that the faults before a checkpoint are being halved.
 func (l *Line) Suspected(faults int, symptom string) {
@@ -174,7 +188,7 @@ func (l *Line) Judged(entries []listed.Result) {
 	}
 	row := &listRow{Place: line(entries[0].Place), Subject: line(entries[0].Subject)}
 	for _, e := range entries {
-		row.Cells = append(row.Cells, listCell{Result: e, Look: lookOf(e.Standing)})
+		row.Cells = append(row.Cells, listCell{Result: e, Look: lookAt(e)})
 	}
 	for _, text := range l.addRows(row) {
 		l.replace(text, true)
@@ -193,7 +207,10 @@ func listText(p campaign.Progress) string {
 	if p.List.Faults == 0 {
 		return "learning what the system does"
 	}
-	text := fmt.Sprintf("%d of %s tried", p.List.Tried, count(p.List.Faults, "fault"))
+	text := fmt.Sprintf("%d of %s tried", p.List.Begun, count(p.List.Faults, "fault"))
+	if p.List.Tried < p.List.Begun {
+		text += fmt.Sprintf(", %d at all sites", p.List.Tried)
+	}
 	if p.List.Tried < p.List.Faults && p.List.Rest > 0 {
 		text += ", the rest in about " + roughly(p.List.Rest)
 	}
@@ -210,7 +227,7 @@ func searchText(p campaign.Progress) string {
 	}
 	if p.List.Tried < p.List.Faults {
 		return text + fmt.Sprintf("; %d of the checklist's %s tried, the rest in about %s",
-			p.List.Tried, plural.Count(p.List.Faults, "fault"), roughly(p.List.Rest))
+			p.List.Begun, plural.Count(p.List.Faults, "fault"), roughly(p.List.Rest))
 	}
 	if p.Aims > 0 {
 		text += fmt.Sprintf("; %d of %s at requests tried", p.Tried, plural.Count(p.Aims, "fault"))

@@ -50,23 +50,27 @@ func (t *table) add(rows ...*listRow) (lines []string) {
 // marks returns the faults of a row with their marks. Of the many faults of a link, it only counts the plain ones.
 func (r *listRow) marks() string {
 	const mostNamed = 5
-	plain := []listed.Standing{listed.Survived, listed.LeftOut, listed.Untried}
 	isLong := r.Subject == listed.OfConnections && len(r.Cells) > mostNamed
-	var counts, named []string
-	counted := map[listed.Standing]int{}
+	var named []string
+	var plain []look
+	counted := map[look]int{}
 	for _, c := range r.Cells {
+		isPlain := slices.Contains([]listed.Standing{listed.Survived, listed.LeftOut, listed.Untried}, c.Standing) && c.share() == ""
 		switch {
 		case c.Standing == listed.NotApplicable:
-		case isLong && slices.Contains(plain, c.Standing) && c.Skipped == 0:
-			counted[c.Standing]++
+		case isLong && isPlain:
+			if counted[c.Look] == 0 {
+				plain = append(plain, c.Look)
+			}
+			counted[c.Look]++
 		default:
 			named = append(named, c.Look.Mark+" "+c.Label())
 		}
 	}
-	for _, s := range plain {
-		if counted[s] > 0 {
-			counts = append(counts, fmt.Sprint(lookOf(s).Mark, " ", counted[s]))
-		}
+	slices.SortStableFunc(plain, func(a, b look) int { return strings.Compare(b.Class, a.Class) }) // the ticks first
+	var counts []string
+	for _, l := range plain {
+		counts = append(counts, fmt.Sprint(l.Mark, " ", counted[l], l.day()))
 	}
 	return strings.Join(append(counts, named...), "   ")
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/listed"
 	"whitewater/internal/network/request"
 )
 
@@ -101,7 +100,7 @@ func (h *Hunt) requestCounts() string {
 		counts[standingOf(a)]++
 	}
 	rest := untried.String()
-	if counts[untried] > 0 && h.Checklist != nil && h.Checklist.Count(listed.Untried) == 0 { // a search has more of them than its list
+	if counts[untried] > 0 && h.Checklist != nil && h.Checklist.Unfinished() == 0 { // a search has more of them than its list
 		rest = "left to the search after the checklist"
 	}
 	blamed := digits(counts[failed]) + " failed"

@@ -18,6 +18,8 @@ type Site struct {
 	IsSpare bool `json:"spare,omitempty"`
 	// IsSample means that tests run at the same time there, and that their requests cannot be told apart.
 	IsSample bool `json:"sample,omitempty"`
+	// Unlike counts the variants of its call that are not tried, because of a limit. See [Pick.IsVariant].
+	Unlike int `json:"unlike,omitempty"`
 }
 
 // IsInCall reports whether the site has a call.
@@ -32,6 +34,7 @@ type Attempt struct {
 	Evidence attempt.Evidence `json:"evidence,omitzero"`
 	Tests    string           `json:"tests,omitempty"`     // what they have made of it; "": none has noticed
 	TimedOut bool             `json:"timed_out,omitempty"` // the caller has given up waiting
+	Seconds  float64          `json:"seconds,omitempty"`   // that it took, with its controls
 }
 
 // IsHidden reports whether the client was told of success, an effect was not done as often as usual, and no test has noticed.
@@ -50,6 +53,10 @@ type Pick struct {
 	InSuite int `json:"in_suite"`
 	// IsOnly means that the test makes this request at no other site.
 	IsOnly bool `json:"only,omitempty"`
+	// IsVariant means that its call sends or causes something else than that of the first pick. It then counts as a site of its own.
+	IsVariant bool `json:"variant,omitempty"`
+	// IsNew means that an earlier list did not have its test, or that this made other calls then.
+	IsNew bool `json:"new,omitempty"`
 }
 
 // Pick returns where the nth attempt at a site is made.
@@ -58,6 +65,16 @@ func (f Fault) Pick(s Site, nth int) Pick {
 		return f.Picks[at][nth-1]
 	}
 	return Pick{Nth: nth, InSuite: nth}
+}
+
+// NthOf is the reverse of [Fault.Pick], for a pick of another list. It returns 0 if the site no longer has that.
+func (f Fault) NthOf(s Site, earlier Pick) int {
+	for nth := 1; nth <= s.Times; nth++ {
+		if p := f.Pick(s, nth); p.Test == earlier.Test && p.Nth == earlier.Nth {
+			return nth
+		}
+	}
+	return 0
 }
 
 // WithSuite returns the same occurrence in a run of all tests.

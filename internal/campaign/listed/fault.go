@@ -35,6 +35,7 @@ type Fault struct {
 
 	Sites []Site   `json:"sites,omitempty"` // see [Fault.IsAttempt]
 	Picks [][]Pick `json:"picks,omitempty"` // for each site; see [Fault.Pick]
+	Pasts []Past   `json:"pasts,omitempty"` // for each site, or one if it has none; nil: there is no earlier list
 
 	// IsOptional means that the system may never give it a chance. It is then not applicable.
 	IsOptional bool `json:"optional,omitempty"`
@@ -174,23 +175,30 @@ type Result struct {
 	Scenario string         `json:"scenario,omitempty"` // the file in Folder that has only this fault; "": that of the whole run
 	InDoubt  bool           `json:"in_doubt,omitempty"` // it is unjudged, because a failure that has an excuse has recurred
 
-	// IsPartial means that a hunt has ended before the other sites were tried, so the fault is tried again if that is continued.
+	// IsPartial means that the list has ended before the other sites were tried, so the fault is tried again if that is continued.
 	IsPartial bool `json:"partial,omitempty"`
 
 	Sightings []known.Sighting `json:"sightings,omitempty"` // of one that is known or in doubt
 
 	Attempts []Attempt `json:"attempts,omitempty"` // those that are judged; only a suite has them
-	// Skipped counts the further occurrences at which a masked fault was not repeated, because of a limit.
+	Left     []Turn    `json:"left,omitempty"`     // those that are not
+	// Skipped counts the further occurrences and variants at which it was not tried, because of a limit.
 	Skipped int `json:"skipped,omitempty"`
 }
 
 // IsTriedAgain reports whether a list that is continued drops the result.
 func (r Result) IsTriedAgain() bool { return r.IsPartial || (r.Standing == Unjudged && !r.InDoubt) }
 
+// IsUnfinished reports whether a whole list would still try the fault somewhere.
+func (r Result) IsUnfinished() bool {
+	return r.Standing == Untried || (r.IsPartial && len(r.Left) > 0)
+}
+
 // Progress is how far a list has got.
 type Progress struct {
-	RunsEachTest  bool          // that is the last step before the faults are listed
-	Faults, Tried int           // the second never falls, until the list is closed
-	Suspects      int           // the faults of a failed round that are still to be tried one by one
-	Rest          time.Duration // about how long the others take
+	RunsEachTest bool // that is the last step before the faults are listed
+	Faults       int
+	Begun, Tried int           // the faults that were made once, and everywhere; they never fall, until the list is closed
+	Suspects     int           // the faults of a failed round that are still to be tried one by one
+	Rest         time.Duration // about how long the others take
 }

@@ -28,11 +28,11 @@ const (
 	Forgotten  Kind = "forgotten"   // all packets of a connection vanish
 )
 
-// Priority is the order in which faults are tried: first those that can leave wrong data, then those of links and of whole services, and
-// last those that end their run. The kinds of which a round can have only few come early, too.
+// Priority is the order in which faults are tried: by the bugs that a kind has shown for its time, in real applications and among planted
+// bugs. Lost replies and requests have shown most, and take one run of a test. Those that end their run come last.
 func (k Kind) Priority() int {
 	return slices.Index([]Kind{
-		Migration, LostReply, NotDone, Crash, StartAlone, FollowUp, Held, Paused, OnLink, Series, Late, Dead, LateLogin, Kill, Restart, Idle,
+		LostReply, NotDone, Crash, Migration, StartAlone, FollowUp, OnLink, Late, Held, Paused, Series, Dead, LateLogin, Kill, Restart, Idle,
 		Power, LongPause, Forgotten,
 	}, k)
 }

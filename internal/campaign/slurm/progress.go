@@ -65,8 +65,7 @@ func (p *Progress) countFaults() (done, failures string) {
 			all.Entries = append(all.Entries, list.Entries...)
 		}
 	}
-	tried := all.Size() - all.Count(listed.Untried)
-	return fmt.Sprintf("faults: %d of %d tried", tried, all.Size()), fmt.Sprint("failed: ", all.Count(listed.Failed))
+	return fmt.Sprintf("faults: %d of %d tried", all.Tried(), all.Size()), fmt.Sprint("failed: ", all.Count(listed.Failed))
 }
 
 func (p *Progress) countRuns() (done, failures string) {

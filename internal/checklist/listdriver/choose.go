@@ -35,9 +35,13 @@ func (d *Driver) hasOvertimeFor(t *task) bool {
 func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 	parts := map[int][]*task{}
 	var confirming []*task
+	var halving []*search
 	for t := range d.openTasks() {
 		if t.isBusy() && t.wrong != nil {
 			confirming = append(confirming, t)
+		}
+		if t.isBusy() && t.isHalved() && d.triesAll() && !terms.IsLate {
+			halving = append(halving, t.search)
 		}
 		hasTime := !terms.IsLate || d.hasOvertimeFor(t)
 		if t.part > 0 && !t.isBusy() && hasTime {
@@ -48,7 +52,8 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 	for number, part := range parts {
 		needsNew := len(part) == 1 || slices.ContainsFunc(part, (*task).needsNewSystem)
 		waitsForTwin := slices.ContainsFunc(confirming, part[0].isTwinOf)
-		if (isNewSystem || !needsNew) && !waitsForTwin {
+		hasItsCopy := part[0].isHalved() && slices.ContainsFunc(halving, part[0].search.isLike) // the others go on with the list
+		if (isNewSystem || !needsNew) && !waitsForTwin && !hasItsCopy {
 			best = max(best, number)
 		}
 	}
@@ -62,19 +67,6 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 
 func (t *task) needsNewSystem() bool { return t.entry.NeedsNewSystem() || t.isLastTry() }
 
-// waiting returns the tasks that are no suspects, and can be tried now.
-func (d *Driver) waiting(terms Terms) (all []*task) {
-	if terms.IsLate || (d.o.First && d.hasLead()) {
-		return nil
-	}
-	for t := range d.openTasks() {
-		if t.isFree() && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
-			all = append(all, t)
-		}
-	}
-	return all
-}
-
 func (d *Driver) isNewlyWrong(t *task) bool { return t.isUnconfirmed() && !d.o.IsKnown(*t.wrong) }
 
 // hasLead reports whether something new has failed whose fault is yet to be confirmed.
@@ -87,9 +79,11 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 	if part := d.nextPart(terms, true); len(part) > 0 {
 		return part
 	}
-	all := d.waiting(terms)
+	waiting := d.waiting(terms, nil)
+	all := slices.Clone(firstLevel(waiting))
 	if d.busyBefore(nil) > d.o.BusyCopies {
-		all = slices.DeleteFunc(all, func(t *task) bool { return !t.entry.Kind.Waits() })
+		isBusy := func(t *task) bool { return !t.entry.Kind.Waits() }
+		all, waiting = slices.DeleteFunc(all, isBusy), slices.DeleteFunc(waiting, isBusy)
 	}
 	if len(all) == 0 {
 		return nil
@@ -102,11 +96,10 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 		special = slices.DeleteFunc(special, func(t *task) bool { return t.entry.Kind == listed.Forgotten })
 	}
 	first := all[0]
-	triesAll := !d.o.MayStayOpen && !d.o.First
 	switch {
-	case triesAll && len(special) > 0 && len(d.copies) > 0:
+	case d.triesAll() && len(special) > 0 && len(d.copies) > 0:
 		first = special[len(special)-1]
-	case !first.needsNewSystem() && !d.isWorthAStart(all, terms):
+	case !first.needsNewSystem() && !d.isWorthAStart(waiting, terms):
 		return nil
 	}
 	if !first.needsNewSystem() {
@@ -121,6 +114,9 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 	}
 	return batch
 }
+
+// triesAll reports whether the end of the list matters more than its next finding.
+func (d *Driver) triesAll() bool { return !d.o.MayStayOpen && !d.o.First }
 
 // isWorthAStart reports whether the present copies would still have work when a new one is ready.
 func (d *Driver) isWorthAStart(waiting []*task, terms Terms) bool {
@@ -180,11 +176,11 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	if part := d.nextPart(terms, false); len(part) > 0 && len(round) == 0 && part[0].entry.Template == c.template {
 		return part
 	}
-	all := slices.DeleteFunc(d.waiting(terms), func(t *task) bool { return t.entry.Template != c.template })
 	if d.sizeOf(round) >= d.roundSize() {
 		return nil
 	}
-	fits := func(t *task) bool { return !t.needsNewSystem() && d.mayFollow(round, t) }
+	all := c.candidates(terms)
+	fits := func(t *task) bool { return d.mayFollow(round, t) }
 	at := -1
 	if d.busyBefore(c) >= d.o.BusyCopies {
 		at = slices.IndexFunc(all, func(t *task) bool { return t.entry.Kind == listed.Dead && fits(t) }) // these take longest
@@ -194,7 +190,7 @@ func (c *Copy) following(round []*task, terms Terms) []*task {
 	}
 	if at < 0 && d.busyBefore(c) <= d.o.BusyCopies {
 		at = slices.IndexFunc(all, fits)
-		skipsUrgent := at > slices.IndexFunc(all, func(t *task) bool { return !t.needsNewSystem() })
+		skipsUrgent := at > 0
 		if skipsUrgent && d.sizeOf(round) > d.roundSize()/2 { // a restart waits for the beginning of a round
 			return nil
 		}

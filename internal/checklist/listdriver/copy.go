@@ -174,6 +174,11 @@ func (c *Copy) OnlyTest() string { return c.onlyTest }
 // OnlyWarns reports whether no fault of the copy can fail.
 func (c *Copy) OnlyWarns() bool { return len(c.round) > 0 && c.round[0].OnlyWarns }
 
+// NeedsCheckpoint reports whether faults have been made that would be lost without the checks of their round. Suspects do not count.
+func (c *Copy) NeedsCheckpoint() bool {
+	return !c.isOfPart && slices.ContainsFunc(c.round, func(one *try) bool { return one.task.state == made })
+}
+
 // IsChecking reports whether the next look comes after the checks of a round.
 func (c *Copy) IsChecking() bool { return c.isChecking }
 
@@ -311,6 +316,7 @@ func (t *task) note(a attempt.Judged) {
 	t.Test = a.Test
 	t.TimedOut = a.Run.TimedOut
 	t.Tests = a.OfTests()
+	t.Seconds = time.Duration(a.To - a.From).Round(time.Millisecond).Seconds()
 	t.addRepeats()
 }
 

@@ -21,6 +21,8 @@ type Options struct {
 	HalveFor           time.Duration // for how long a round may still be halved once the time is over; 0: none is ever halved
 
 	IsKnown func(trial.Symptom) bool
+	// Recall gives a fault that is added what earlier lists know about it.
+	Recall func(listed.Fault) listed.Fault
 	// Suspected is told of each failure that is now confirmed or searched for, and Judged of each row whose faults all have their results.
 	Suspected func(faults int, symptom string)
 	Judged    func(row []listed.Result)
@@ -64,7 +66,7 @@ func (d *Driver) Add(items ...listed.Fault) {
 	}
 	for _, i := range items {
 		if !isListed[i.Name()] {
-			d.entries = append(d.entries, recall(listed.Result{Fault: i}))
+			d.entries = append(d.entries, recall(listed.Result{Fault: d.o.Recall(i)}))
 		}
 	}
 	d.order = NewOrder(d.o.Drawer.System, d.faults())
@@ -82,16 +84,20 @@ func (d *Driver) faults() (all []listed.Fault) {
 // Entries returns all, in the order in which they were added.
 func (d *Driver) Entries() (all []listed.Result) {
 	for _, e := range d.entries {
-		stored := e.stored()
-		if e.isOpen() && d.mayLoseTick(e) { // the next call knows nothing of that search
-			stored.Attempts = nil
-		}
+		stored := e.stored(e.isOpen() && d.mayLoseTick(e)) // the next call knows nothing of that search
 		if e.Standing == listed.Warned {
 			stored.Cause = cmp.Or(d.causeRepeatedBy(e), e.Cause)
 		}
 		all = append(all, stored)
 	}
 	return all
+}
+
+// HasSurvivor reports whether any task has, which shows that the system does not fail by itself.
+func (d *Driver) HasSurvivor() bool {
+	return slices.ContainsFunc(d.entries, func(e *entry) bool {
+		return e.Standing == listed.Survived || slices.ContainsFunc(e.tasks, (*task).hasSurvived)
+	})
 }
 
 // IsDone reports whether each fault has its result.
@@ -119,40 +125,13 @@ func (d *Driver) update() {
 		var row []listed.Result
 		for _, other := range d.entries {
 			if other.Place == e.Place && other.Subject == e.Subject {
-				row = append(row, other.stored())
+				row = append(row, other.stored(false))
 			}
 		}
 		if !slices.ContainsFunc(row, func(other listed.Result) bool { return other.Standing == listed.Untried }) {
 			d.o.Judged(row)
 		}
 	}
-}
-
-// Progress returns the present one, with the time that one copy would need.
-func (d *Driver) Progress(timing Timing) listed.Progress {
-	p := listed.Progress{Faults: len(d.entries)}
-	for _, e := range d.entries {
-		e.wasTried = e.wasTried || !e.isOpen() || !slices.ContainsFunc(e.tasks, (*task).isToBeMade)
-		if e.wasTried {
-			p.Tried++
-		}
-	}
-	var starts time.Duration
-	for t := range d.openTasks() {
-		if t.needsNewSystem() && !t.isBusy() {
-			starts++
-		}
-		if t.part > 0 {
-			p.Suspects++
-		}
-		if t.isToBeMade() {
-			p.Rest += t.cost(timing)
-		}
-	}
-	const withRepeatsAndCheckpoints = 2
-	const passesOfACopy = 4 // before and after its faults
-	p.Rest = withRepeatsAndCheckpoints*p.Rest + starts*(timing.SlowestStart()+passesOfACopy*timing.Suite)
-	return p
 }
 
 // Close ends the searches for which no time is left. No copy may be running.
@@ -166,10 +145,8 @@ func (d *Driver) Close() error {
 	}
 	d.update()
 	for _, e := range d.entries {
-		e.wasTried = false
-		o := e.resultSoFar()
-		countsAsItIs := d.o.MayStayOpen && o.Standing != listed.Untried // a hunt passes without the other sites
-		if e.isOpen() && (o.IsPartial || o.InDoubt || countsAsItIs) {
+		e.wasBegun, e.wasTried = false, false
+		if o := e.resultSoFar(); e.isOpen() && o.Standing != listed.Untried {
 			e.set(o)
 			e.IsPartial = true
 		}

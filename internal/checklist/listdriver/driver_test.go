@@ -220,15 +220,17 @@ func mayHave(e listed.Result, is trait) bool {
 	return e.Standing == listed.LeftOut && e.Cause != ""
 }
 
+func shopWithRenewal() [][]request.Record {
+	return append(checklisttest.Shop(),
+		checklisttest.Connection("clients", "api", "POST /renewals"), checklisttest.Connection("api", "pay", "POST /charges", "POST /charges"))
+}
+
 func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
 	o := optionsOf(t)
-	renewal := [][]request.Record{
-		checklisttest.Connection("clients", "api", "POST /renewals"), checklisttest.Connection("api", "pay", "POST /charges", "POST /charges"),
-	}
-	all := itemsOf(o, append(checklisttest.Shop(), renewal...)...)
+	all := itemsOf(o, shopWithRenewal()...)
 	rapid.Check(t, func(rt *rapid.T) {
 		o.Copies = rapid.IntRange(1, 4).Draw(rt, "copies")
 		o.BusyCopies = rapid.IntRange(1, o.Copies).Draw(rt, "busy")

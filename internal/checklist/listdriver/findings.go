@@ -144,6 +144,8 @@ func (r *round) confirm() error {
 	d.join(o)
 	if !d.hasFailed(one) {
 		d.leaveOutLike(one, o.Cause)
+		d.update() // the finding is now that of its fault
+		d.endRepeatedSearches()
 	}
 	return err
 }
@@ -184,23 +186,27 @@ func (d *Driver) leaveOutLike(one *try, cause string) {
 	}
 }
 
-// leaveOutRepeats settles the suspects of a round whose failure is that of a finding at their place. It reports whether there are any,
-// and then has the others tried again.
-func (r *round) leaveOutRepeats(symptoms []trial.Symptom) (has bool) {
-	news := r.d.news(symptoms)
+// leaveOutRepeats settles the suspects whose failure is that of a finding at their place. It reports whether there are any.
+func (d *Driver) leaveOutRepeats(suspects []*try, symptoms []trial.Symptom) (has bool) {
+	news := d.news(symptoms)
 	if len(news) == 0 {
 		return false
 	}
-	for _, one := range r.acted {
-		if found := r.d.findingOf(tracedTo(one, news[0])); found != nil {
+	for _, one := range suspects {
+		if found := d.findingOf(tracedTo(one, news[0])); found != nil {
 			one.task.leaveOut(found.Name(), found.Cause)
 			has = true
 		}
 	}
-	if has {
-		releaseAll(r.acted)
-	}
 	return has
+}
+
+// endRepeatedSearches spares the halving of rounds that have failed as a new finding does, on other copies and at its place.
+func (d *Driver) endRepeatedSearches() {
+	for _, s := range d.searches {
+		waiting := slices.DeleteFunc(slices.Clone(s.suspects), func(one *try) bool { return !one.task.isOpen() || one.task.isBusy() })
+		s.isExplained = s.isExplained || d.leaveOutRepeats(waiting, s.symptoms)
+	}
 }
 
 func (t *task) leaveOut(finding, cause string) {

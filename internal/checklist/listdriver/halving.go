@@ -30,6 +30,11 @@ type search struct {
 
 func (s *search) isOfWarning() bool { return len(s.symptoms) == 0 }
 
+// isLike reports whether two searches are for the same failure, as the halves of one round are.
+func (s *search) isLike(other *search) bool {
+	return s == other || showsAgain(s.symptoms, other.symptoms)
+}
+
 func (s *search) hasFailed() bool { return s.round.checks.Verdict == check.Fail }
 
 func (d *Driver) hasNewFailure(s *search) bool { return s.hasFailed() && len(d.news(s.symptoms)) > 0 }
@@ -37,7 +42,8 @@ func (d *Driver) hasNewFailure(s *search) bool { return s.hasFailed() && len(d.n
 // searchFailure takes a round that has failed or is in doubt.
 func (r *round) searchFailure() error {
 	symptoms := r.run.Symptoms(r.checks)
-	if r.leaveOutRepeats(symptoms) {
+	if r.d.leaveOutRepeats(r.acted, symptoms) {
+		releaseAll(r.acted)
 		return r.run.Discard()
 	}
 	if r.d.o.HalveFor == 0 && r.checks.Verdict == check.Fail {

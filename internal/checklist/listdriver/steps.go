@@ -48,6 +48,12 @@ func (t Timing) SlowestStart() (slowest time.Duration) {
 	return slowest
 }
 
+// NewSystem estimates what a copy costs beside its faults.
+func (t Timing) NewSystem() time.Duration {
+	const passes = 4 // before and after its faults
+	return t.SlowestStart() + passes*t.Suite
+}
+
 // IsBehind reports whether the try has made a fault. That may be a series that was too short, or only the first of two faults.
 func (t *try) IsBehind(f check.Fault) bool {
 	return f.Name == t.Step && f.HadEffect() && (f.Request != nil) == (t.Aim.Then != "")
@@ -72,11 +78,11 @@ func Rest() plan.Step {
 	return plan.Step{Name: "rest", Action: new(step.LoadDrain), Within: yamlfile.Duration(longestSuite)}
 }
 
-// EachTest returns the steps that run each test of the suite alone.
-func EachTest() []plan.Step {
+// EachTest returns the steps that run each test of the suite alone, under a name.
+func EachTest(name string) []plan.Step {
 	rest := Rest()
-	rest.Name = "before-each-test"
-	return []plan.Step{rest, {Name: "each-test", Action: new(step.LoadEachTest)}}
+	rest.Name = "before-" + name
+	return []plan.Step{rest, {Name: name, Action: new(step.LoadEachTest)}}
 }
 
 // writer writes the steps of a try.

@@ -15,8 +15,6 @@ import (
 const (
 	// mostTries is how often a task is tried in vain until it is given up.
 	mostTries = 3
-	// mostInCall is at how many equal requests of one call a fault is made. Further ones come from a loop.
-	mostInCall = 4
 	// mostSlowOccurrences is [survey.MostOccurrences] for a slow fault.
 	mostSlowOccurrences = 3
 )
@@ -25,6 +23,7 @@ const (
 type entry struct {
 	listed.Result
 	tasks    []*task
+	wasBegun bool // see [listed.Progress]
 	wasTried bool
 	partial  listed.Result // of an earlier call; it stands until the fault has another
 }
@@ -43,6 +42,8 @@ const (
 type task struct {
 	entry *entry
 	listed.Attempt
+	level      level
+	rank       int  // among those of its fault
 	isRepeat   bool // of a fault that was masked
 	hasRepeats bool
 	needsSuite bool // its single test has not served
@@ -68,17 +69,16 @@ func recall(stored listed.Result) *entry {
 		return e
 	}
 	e.Attempts = nil
+	e.Left = nil
 	e.Skipped = 0
 	if !e.IsAttempt() {
 		e.add(listed.Site{}, 1, false)
 	}
-	for _, site := range e.Sites {
-		if !site.IsSpare {
-			e.add(site, 1, false)
-		}
-		for nth := 2; nth <= min(site.InCall, site.Times, mostInCall); nth++ {
-			e.add(site, nth, false)
-		}
+	for at := range e.Sites {
+		e.addSite(at)
+	}
+	for at := range e.Picks {
+		e.addVariants(at)
 	}
 	for n := 0; n < len(e.tasks); n++ {
 		t := e.tasks[n]
@@ -90,6 +90,29 @@ func recall(stored listed.Result) *entry {
 		}
 	}
 	return e
+}
+
+// addSite adds the tasks that the site with an index always has, and those that its past calls for.
+func (e *entry) addSite(at int) {
+	site, past := e.Sites[at], e.PastAt(at)
+	if !site.IsSpare || past.IsFinding() {
+		e.add(site, 1, false)
+	}
+	for nth := 2; nth <= min(site.InCall, site.Times, survey.MostInCall); nth++ {
+		e.add(site, nth, false)
+	}
+	if nth := e.NthOf(site, past.Pick); nth > 0 {
+		e.add(site, nth, false)
+	}
+	e.Skipped += site.Unlike
+}
+
+func (e *entry) addVariants(at int) {
+	for n, p := range e.Picks[at] {
+		if p.IsVariant {
+			e.add(e.Sites[at], n+1, false)
+		}
+	}
 }
 
 // set gives the fault a result, which may be that of another.
@@ -107,16 +130,23 @@ func (e *entry) has(site listed.Site, nth int) bool {
 }
 
 func (e *entry) add(site listed.Site, nth int, isRepeat bool) {
-	if !e.has(site, nth) {
-		e.tasks = append(e.tasks, &task{entry: e, Attempt: listed.Attempt{Site: site, Nth: nth}, isRepeat: isRepeat})
+	if e.has(site, nth) {
+		return
 	}
+	t := &task{entry: e, Attempt: listed.Attempt{Site: site, Nth: nth}, isRepeat: isRepeat}
+	t.place()
+	e.tasks = append(e.tasks, t)
 }
 
-// stored returns the entry with the attempts that are judged.
-func (e *entry) stored() listed.Result {
+// stored returns the entry with its attempts. With "isHeld", none counts as judged.
+func (e *entry) stored(isHeld bool) listed.Result {
 	stored := e.Result
 	for _, t := range e.tasks {
-		if e.IsAttempt() && t.Standing != listed.Untried {
+		switch {
+		case !e.IsAttempt():
+		case t.Standing == listed.Untried || isHeld:
+			stored.Left = append(stored.Left, t.turn())
+		default:
 			stored.Attempts = append(stored.Attempts, t.Attempt)
 		}
 	}
@@ -149,7 +179,7 @@ func (e *entry) conclude() bool {
 	return true
 }
 
-// resultSoFar returns the gravest doubt or warning of a fault that is still open; an empty result if it has none.
+// resultSoFar returns the gravest doubt, known finding or warning of a fault that is still open; an empty result if it has none.
 func (e *entry) resultSoFar() listed.Result {
 	all := []listed.Result{e.partial}
 	for _, t := range e.tasks {
@@ -157,7 +187,8 @@ func (e *entry) resultSoFar() listed.Result {
 	}
 	for _, counts := range []func(listed.Result) bool{
 		func(o listed.Result) bool { return o.InDoubt },
-		func(o listed.Result) bool { return o.IsPartial },
+		func(o listed.Result) bool { return o.IsPartial && o.Standing == listed.Unjudged },
+		func(o listed.Result) bool { return o.Standing == listed.Known },
 		func(o listed.Result) bool { return o.Standing == listed.Warned },
 	} {
 		if at := slices.IndexFunc(all, counts); at >= 0 {
@@ -217,6 +248,9 @@ func (t *task) isUnconfirmed() bool { return t.isOpen() && t.wrong != nil }
 
 func (t *task) isSoughtForFailure() bool { return t.search != nil && !t.search.isOfWarning() }
 
+// isHalved reports whether the task is a suspect for the failure of a checkpoint.
+func (t *task) isHalved() bool { return t.part > 0 && t.wrong == nil && t.isSoughtForFailure() }
+
 func (t *task) isToBeMade() bool { return t.isOpen() && t.state != made }
 
 // addRepeats adds the tasks that the evidence of this one calls for. Of the tests that cause a request, only some check what became of it.
@@ -232,10 +266,8 @@ func (t *task) addRepeats() {
 		return
 	}
 	t.hasRepeats = true
-	left := survey.MostOccurrences - 1
-	if e.Kind.IsSlow() {
-		left = mostSlowOccurrences - 1
-	}
+	e.Skipped -= t.Site.Unlike // they are among the occurrences
+	left := e.mostRepeats()
 	sites := slices.DeleteFunc(slices.Clone(e.Sites), func(s listed.Site) bool {
 		return s != t.Site && (s.Request != t.Site.Request || e.has(s, 1))
 	})
@@ -252,6 +284,13 @@ func (t *task) addRepeats() {
 		}
 		sites = slices.DeleteFunc(sites, func(s listed.Site) bool { return s.Times <= nth })
 	}
+}
+
+func (e *entry) mostRepeats() int {
+	if e.Kind.IsSlow() {
+		return mostSlowOccurrences - 1
+	}
+	return survey.MostOccurrences - 1
 }
 
 // dropRepeats removes the further occurrences of a site at which a test has noticed the fault.

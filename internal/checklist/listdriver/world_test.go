@@ -66,6 +66,7 @@ type run struct {
 func optionsOf(t testing.TB, faults ...string) Options {
 	return Options{
 		Drawer: checklisttest.Drawer(t, faults...), Copies: 2, BusyCopies: 2, HalveFor: time.Hour,
+		Recall:  func(f listed.Fault) listed.Fault { return f },
 		IsKnown: func(trial.Symptom) bool { return false }, Suspected: func(int, string) {}, Judged: func([]listed.Result) {},
 	}
 }
@@ -104,7 +105,7 @@ func (w *world) step() bool {
 		w.start()
 	}
 	before := w.tried
-	w.tried = w.Progress(w.terms.Timing).Tried
+	w.tried = w.Progress().Tried
 	if w.tried < before || len(w.made)+len(w.runs) > 100*len(w.entries) {
 		w.t.Fatalf("the count goes from %d to %d, after %d faults on %d copies", before, w.tried, len(w.made), len(w.runs))
 	}

@@ -93,7 +93,8 @@ func List(s Source) (items []listed.Fault, rare []string) {
 		}
 	}
 	slices.Sort(rare)
-	return s.Reach.withPicks(l.items), slices.Compact(rare)
+	s.Survey.keepWordsOf(s.Survey)
+	return l.withPicks(), slices.Compact(rare)
 }
 
 // rareAt names the effect of a route if it is too rare, or else the writes that it commits too rarely.

@@ -6,32 +6,113 @@ import (
 
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/network/request"
-	"whitewater/internal/network/request/trap"
 	"whitewater/internal/runfolder"
 )
 
-// MostOccurrences is at how many occurrences of a site a masked fault is made.
-const MostOccurrences = 16
+const (
+	// MostOccurrences is at how many occurrences of a site a masked fault is made.
+	MostOccurrences = 16
+	// MostInCall is at how many equal requests of one call a fault is made. Further ones come from a loop.
+	MostInCall = 4
+)
 
-// picksOf returns those of each site; nil if the fault meets the whole suite. A power loss does, so that it can lose any kind of write.
-func (r *Reach) picksOf(i listed.Fault) (all [][]listed.Pick) {
+// placed is a pick with the index of its test, and its call.
+type placed struct {
+	listed.Pick
+	test   int
+	inTest int   // counts the occurrences there
+	call   int64 // see [request.Record]
+}
+
+// picksOf returns those of each site; nil if the fault meets the whole suite in its order. A power loss does, so that it can lose any kind
+// of write.
+func (l *lister) picksOf(i listed.Fault) (all [][]listed.Pick) {
 	switch {
-	case r == nil, !i.IsAttempt(), i.Kind == listed.Power:
+	case !i.IsAttempt(), i.Kind == listed.Power, i.Sites[0].Request == "" && l.Reach == nil:
 		return nil
 	case i.Sites[0].Request == "":
-		return r.busiestAt(i)
+		return l.Reach.busiestAt(i)
 	}
-	for _, site := range i.Sites {
-		times := r.timesByTest(i.At(site), site)
-		anywhere := r.timesByTest(i.At(site), listed.Site{Finds: site.Finds})
-		picks := r.picksAt(site, times)
-		for at, p := range picks {
-			n := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return t.Name == p.Test })
-			picks[at].IsOnly = n >= 0 && times[n] == anywhere[n]
+	for at := range i.Sites {
+		site := &i.Sites[at]
+		picks := l.Reach.picksAt(i.At(*site), site)
+		if picks == nil {
+			picks = l.Survey.picksInSuite(i.At(*site), site)
 		}
 		all = append(all, picks)
 	}
+	if !slices.ContainsFunc(all, func(picks []listed.Pick) bool { return picks != nil }) {
+		return nil
+	}
 	return all
+}
+
+// picksInSuite puts the variants of a site before its other occurrences. It returns nil if there are none.
+func (s *Survey) picksInSuite(i listed.Fault, site *listed.Site) (picks []listed.Pick) {
+	byRun := s.callsAt(i, *site)
+	var all []placed
+	for n, call := range byRun[len(byRun)-1] {
+		if n < site.Times {
+			all = append(all, placed{Pick: listed.Pick{Nth: n + 1, InSuite: n + 1}, call: call})
+		}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	first := all[:min(len(all), max(1, site.InCall))]
+	variants := s.variantsAt(i, site, first[0], all)
+	if len(variants) == 0 {
+		return nil
+	}
+	return inOrder(first, variants, all)
+}
+
+// variantsAt returns the occurrences of a site in the variants of a first call, and sets [listed.Site.Unlike].
+func (s *Survey) variantsAt(i listed.Fault, site *listed.Site, first placed, all []placed) (variants []placed) {
+	if !isAtEachSite(i) || !site.IsInCall() || site.Times == 1 {
+		return nil
+	}
+	var calls []int64
+	isNew := map[int64]bool{}
+	for _, p := range all {
+		if p.call != request.NoCall {
+			calls = append(calls, p.call)
+			isNew[p.call] = p.IsNew
+		}
+	}
+	calls, site.Unlike = s.variantsBeside(first.call, calls, func(call int64) bool { return isNew[call] })
+	most := 1
+	if site.InCall > 0 {
+		most = MostInCall
+	}
+	for _, call := range calls {
+		own := slices.DeleteFunc(slices.Clone(all), func(p placed) bool { return p.call != call })
+		variants = append(variants, own[:min(len(own), most)]...)
+	}
+	return variants
+}
+
+// inOrder returns the picks of a site: those of its first call, those of its variants, and then others for a masked fault.
+func inOrder(first, variants, others []placed) (picks []listed.Pick) {
+	add := func(p listed.Pick) {
+		isSame := func(other listed.Pick) bool { return other.Test == p.Test && other.Nth == p.Nth }
+		if !slices.ContainsFunc(picks, isSame) {
+			picks = append(picks, p)
+		}
+	}
+	for _, p := range first {
+		add(p.Pick)
+	}
+	for _, p := range variants {
+		p.IsVariant = true
+		add(p.Pick)
+	}
+	for _, p := range others {
+		if len(picks) < MostOccurrences+len(variants) {
+			add(p.Pick)
+		}
+	}
+	return picks
 }
 
 // busiestAt picks the test with the most kinds of requests at the service or the link of a fault.
@@ -56,65 +137,69 @@ func (r *Reach) busiestAt(i listed.Fault) [][]listed.Pick {
 	return [][]listed.Pick{{{Test: r.tests[slices.Index(kinds, most)].Name, Nth: 1, InSuite: 1}}}
 }
 
-// timesByTest counts the occurrences of a site as a trap does. It leaves out the tests in which the request has never done any work.
-func (r *Reach) timesByTest(i listed.Fault, site listed.Site) []int {
-	times := make([]int, len(r.tests))
-	u := r.survey.routes[routeOf(i.Aim)]
+// callsAt returns for each run the call of each occurrence of a site, as a trap counts them. It leaves out the runs in which the request
+// has never done any work.
+func (s *Survey) callsAt(i listed.Fault, site listed.Site) [][]int64 {
+	calls := make([][]int64, len(s.runs))
+	u := s.routes[routeOf(i.Aim)]
 	if u == nil {
-		return times
+		return calls
 	}
-	hasWork := make([]bool, len(r.tests))
+	hasWork := make([]bool, len(s.runs))
 	for _, o := range u.occurrences {
-		isInBackground := site.Call == trap.Background && o.call == request.NoCall
-		isInCall := site.Call == "" || site.Call == r.survey.calls[o.call] || isInBackground
+		isInCall := site.Call == "" || site.Call == s.nameOf(o.call)
 		if isInCall && o.isAimedAt(i.Aim, i.Writes, site.Finds) {
-			times[o.run]++
+			calls[o.run] = append(calls[o.run], o.call)
 			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)
 		}
 	}
 	for n, has := range hasWork {
 		if !has {
-			times[n] = 0
+			calls[n] = nil
 		}
 	}
-	return times
+	return calls
 }
 
-// placed is a pick with the index of its test.
-type placed struct {
-	listed.Pick
-	test int
-}
-
-// picksAt begins with the first test that reaches a site. The others are for a masked fault, which only some tests can notice.
-func (r *Reach) picksAt(site listed.Site, times []int) (picks []listed.Pick) {
-	all, shared := r.occurrences(site, times)
-	first := slices.IndexFunc(all, func(p placed) bool { return r.standsAlone(p.test) })
-	if first < 0 {
+// picksAt begins with the first test that reaches a site, or with a new one. It returns nil if none runs alone. r may be nil.
+func (r *Reach) picksAt(i listed.Fault, site *listed.Site) []listed.Pick {
+	if r == nil {
 		return nil
 	}
-	for _, p := range all[first:][:min(times[all[first].test], max(1, site.InCall))] {
-		picks = append(picks, p.Pick)
+	calls := r.survey.callsAt(i, *site)
+	all, shared := r.occurrences(*site, calls)
+	at := slices.IndexFunc(all, func(p placed) bool { return r.standsAlone(p.test) && p.IsNew })
+	if at < 0 {
+		at = slices.IndexFunc(all, func(p placed) bool { return r.standsAlone(p.test) })
 	}
-	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })
-	for _, p := range all {
+	if at < 0 {
+		return nil
+	}
+	first := slices.Clone(all[at:][:min(len(calls[all[at].test])-all[at].Nth+1, max(1, site.InCall))])
+	for n, p := range all {
 		if r.isNeeded[p.test] {
-			p.Pick = p.WithSuite()
+			all[n].Pick = p.WithSuite()
+			all[n].IsNew = p.IsNew
 		}
-		if len(picks) < MostOccurrences && !slices.Contains(picks, p.Pick) {
-			picks = append(picks, p.Pick)
-		}
+	}
+	variants := r.survey.variantsAt(i, site, first[0], all)
+	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })
+	picks := inOrder(first, variants, all)
+	anywhere := r.survey.callsAt(i, listed.Site{Finds: site.Finds})
+	for at, p := range picks {
+		n := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return t.Name == p.Test })
+		picks[at].IsOnly = n >= 0 && len(calls[n]) == len(anywhere[n])
 	}
 	return picks
 }
 
 // rank lets each kind of test come once before any comes again.
 func (r *Reach) rank(p placed, shared int) int {
-	rank := p.Nth
-	if p.Nth <= shared {
+	rank := p.inTest
+	if p.inTest <= shared {
 		rank += MostOccurrences
 	}
-	if r.isTwin[p.test] && !r.isNeeded[p.test] {
+	if r.isTwin[p.test] && !r.isNeeded[p.test] && !p.IsNew {
 		rank += 2 * MostOccurrences
 	}
 	return rank
@@ -122,10 +207,12 @@ func (r *Reach) rank(p placed, shared int) int {
 
 // occurrences returns all of a site in the suite's order. In each test, the first "shared" may be those of a fixture, which the whole
 // suite sets up only once.
-func (r *Reach) occurrences(site listed.Site, times []int) (all []placed, shared int) {
+func (r *Reach) occurrences(site listed.Site, calls [][]int64) (all []placed, shared int) {
 	unplaced := site.Times // those of tests that have failed alone before they got there
-	for _, n := range times {
-		unplaced -= n
+	var times []int
+	for _, own := range calls {
+		times = append(times, len(own))
+		unplaced -= len(own)
 	}
 	if reaching := slices.DeleteFunc(slices.Clone(times), func(n int) bool { return n == 0 }); unplaced < 0 && len(reaching) > 1 {
 		shared = min(slices.Min(reaching), max(1, -unplaced/(len(reaching)-1)))
@@ -138,26 +225,31 @@ func (r *Reach) occurrences(site listed.Site, times []int) (all []placed, shared
 			unplaced = 0
 		}
 		for nth := 1; nth <= count; nth++ {
-			p := listed.Pick{Test: t.Name, Nth: nth, InSuite: nth}
+			p := placed{Pick: listed.Pick{Test: t.Name, Nth: nth, InSuite: nth}, test: n, inTest: nth}
 			if nth > shared {
 				inSuite++
 				p.InSuite = inSuite
+				p.IsNew = r.isNew[n]
+			}
+			if nth <= times[n] {
+				p.call = calls[n][nth-1]
 			}
 			p.InSuite = min(p.InSuite, site.Times)
-			all = append(all, placed{p, n})
+			all = append(all, p)
 		}
 	}
 	dependent := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return !t.RunsAlone })
 	for nth := inSuite + 1; dependent >= 0 && nth <= site.Times; nth++ { // a fixture has made up for them in the count
-		all = append(all, placed{listed.Pick{Nth: nth, InSuite: nth}, dependent})
+		all = append(all, placed{Pick: listed.Pick{Nth: nth, InSuite: nth}, test: dependent, inTest: nth})
 	}
 	return all, shared
 }
 
 // withPicks gives the faults their tests. A site then has the occurrences of these, which may differ from those of the whole suite.
-func (r *Reach) withPicks(items []listed.Fault) []listed.Fault {
+func (l *lister) withPicks() []listed.Fault {
+	items := l.items
 	for n, i := range items {
-		items[n].Picks = r.picksOf(i)
+		items[n].Picks = l.picksOf(i)
 		for at, picks := range items[n].Picks {
 			site := &i.Sites[at]
 			switch {

@@ -26,7 +26,7 @@ func recordsOf(letters string) (all [][]request.Record) {
 	return all
 }
 
-// reachOf takes the letters of the tests a, b, c… One that ends with ! has failed alone.
+// reachOf takes the letters of the tests a, b, c… One that ends with ! has failed alone, and - is skipped.
 func reachOf(t *testing.T, tests string) *survey.Reach {
 	const later = int64(1) << 50
 	records, _ := checklisttest.SuiteRuns(1, recordsOf(tests)...)
@@ -37,6 +37,10 @@ func reachOf(t *testing.T, tests string) *survey.Reach {
 	var singles []runfolder.SingleTest
 	rest := records
 	for n, letters := range strings.Fields(tests) {
+		if letters == "-" {
+			singles = append(singles, runfolder.SingleTest{Name: string(rune('a' + n))})
+			continue
+		}
 		own := rest[:len(recordsOf(letters))]
 		rest = rest[len(own):]
 		singles = append(singles, runfolder.SingleTest{

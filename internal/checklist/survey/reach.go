@@ -6,8 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"whitewater/internal/campaign/memory"
 	"whitewater/internal/network/request"
-	"whitewater/internal/plan/selector"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/runfolder"
 )
 
@@ -18,32 +19,38 @@ type Reach struct {
 
 	isTwin   []bool // an earlier test makes the same calls, so it probably checks the same
 	isNeeded []bool // a test that cannot run alone may check what this one has done
+	isNew    []bool // see [listed.Pick]
 }
 
-// NewReach takes the tests that have each run alone, and a function that shows all requests of their run.
+// NewReach takes all tests of a selection, and a function that shows all requests of their run.
 func NewReach(serviceOf func(node string) string, tests []runfolder.SingleTest, each func(func(request.Record)) error) (*Reach, error) {
-	r := &Reach{survey: NewSurvey(serviceOf), tests: tests}
+	r := &Reach{survey: NewSurvey(serviceOf), tests: slices.Clone(tests), isNew: make([]bool, len(tests))}
 	var runs []Span
 	for _, t := range tests {
 		runs = append(runs, Span{t.From, t.To})
 	}
 	r.survey.FollowCalls(runs)
-	calls := make([][]string, len(tests))
-	err := each(func(one request.Record) {
-		r.survey.Add(one)
-		if run := r.survey.runAt(one.Sent); run >= 0 && serviceOf(one.From) == selector.Clients {
-			calls[run] = append(calls[run], one.Name)
-		}
-	})
-	isSeen := map[string]bool{}
-	for n, t := range tests {
-		course := strings.Join(calls[n], "\n")
-		r.isTwin = append(r.isTwin, isSeen[course])
-		isSeen[course] = true
-		mayNeedIt := func(later runfolder.SingleTest) bool { return !later.RunsAlone && fileOf(later) == fileOf(t) }
-		r.isNeeded = append(r.isNeeded, slices.ContainsFunc(tests[n:], mayNeedIt))
-	}
+	err := each(r.survey.Add)
+	r.compareTests(r.survey.courses())
 	return r, err
+}
+
+// compareTests takes the courses of each.
+func (r *Reach) compareTests(courses [][]memory.Course) {
+	r.isTwin, r.isNeeded = nil, nil
+	isSeen := map[string]bool{}
+	for n, t := range r.tests {
+		var calls strings.Builder
+		for _, c := range courses[n] {
+			if c.Call != memory.KeyOf(trap.Background) {
+				calls.WriteString(string(c.Call))
+			}
+		}
+		r.isTwin = append(r.isTwin, isSeen[calls.String()])
+		isSeen[calls.String()] = true
+		mayNeedIt := func(later runfolder.SingleTest) bool { return !later.RunsAlone && fileOf(later) == fileOf(t) }
+		r.isNeeded = append(r.isNeeded, slices.ContainsFunc(r.tests[n:], mayNeedIt))
+	}
 }
 
 // fileOf returns "" unless the name of a test has its file, as under pytest.
@@ -59,9 +66,16 @@ func (r *Reach) standsAlone(n int) bool {
 	return r.tests[n].RunsAlone && (!r.isNeeded[n] || r.tests[n+1].RunsAlone)
 }
 
+// Tests returns all, in the suite's order.
+func (r *Reach) Tests() []runfolder.SingleTest { return r.tests }
+
 // TestTime returns how long a test takes alone, on average.
 func (r *Reach) TestTime() time.Duration {
-	return time.Duration(r.tests[len(r.tests)-1].To-r.tests[0].From) / time.Duration(len(r.tests))
+	var sum time.Duration
+	for _, t := range r.tests {
+		sum += time.Duration(t.To - t.From)
+	}
+	return sum / time.Duration(len(r.tests))
 }
 
 func isTangled(o occurrence) bool { return o.call == request.SeveralCalls }

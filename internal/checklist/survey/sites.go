@@ -42,6 +42,7 @@ func (u *usage) matters(o occurrence, a request.Aim) bool {
 func (s *Survey) FollowCalls(runs []Span) {
 	s.runs = runs
 	s.calls = map[int64]string{}
+	s.words = map[int64][]int{}
 }
 
 // HasSites reports whether it has any such runs.
@@ -59,20 +60,26 @@ func (s *Survey) noteCall(one route, u *usage, r request.Record) {
 	}
 	if one.from == selector.Clients {
 		s.calls[r.Sent] = r.Name
+		s.words[r.Sent] = r.Words
 	}
 	if r.Outcome == request.OK {
 		u.occurrences = append(u.occurrences, occurrence{run, r.Call, r.Status == request.Empty, r.Change == request.Committed, writesOf(r)})
 	}
 }
 
+// nameOf returns that of a call as a site has it.
+func (s *Survey) nameOf(call int64) string {
+	if call == request.NoCall {
+		return trap.Background
+	}
+	return s.calls[call]
+}
+
 // timesByCall returns how often each run has had some occurrences, at least. The key "" stands for calls that cannot be told apart.
 func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map[string]int {
 	byRun := map[string][]int{}
 	for _, o := range all {
-		name := s.calls[o.call]
-		if o.call == request.NoCall {
-			name = trap.Background
-		}
+		name := s.nameOf(o.call)
 		if byRun[name] == nil {
 			byRun[name] = make([]int, len(s.runs))
 		}
@@ -154,8 +161,7 @@ func (l *lister) sitesOf(i listed.Fault) []listed.Site {
 	for _, other := range l.othersFor(i) {
 		sites = append(sites, l.sitesAt(other.aim(i.Aim.Then), i.Writes)...)
 	}
-	isErrorOfRead := i.Kind == listed.OnLink && i.Subject != listed.OfConnections
-	isAtEach := i.Kind.Is(listed.NotDone, listed.LostReply) || isErrorOfRead || i.Aim.Then == request.Abort
+	isAtEach := isAtEachSite(i)
 	for n := range sites {
 		sites[n].IsSpare = n > 0 && !isAtEach
 		if !isAtEach || i.Kind == listed.OnLink {
@@ -163,6 +169,12 @@ func (l *lister) sitesOf(i listed.Fault) []listed.Site {
 		}
 	}
 	return sites
+}
+
+// isAtEachSite reports whether a fault is about the code that makes its request, and not about the client library.
+func isAtEachSite(i listed.Fault) bool {
+	isErrorOfRead := i.Kind == listed.OnLink && i.Subject != listed.OfConnections
+	return i.Kind.Is(listed.NotDone, listed.LostReply) || isErrorOfRead || (i.Kind == listed.OnLink && i.Aim.Then == request.Abort)
 }
 
 // othersFor returns the further requests of a link at which its deadlock, or its late reply to a write, is tried. Each handler has its own retry.

@@ -47,6 +47,7 @@ type usage struct {
 	inStart     bool    // it was also made during the start
 	isStandIn   bool    // a new connection sends it in place of another request
 	namesNoData bool    // see [request.Purpose]
+	prepares    bool    // likewise
 
 	occurrences  []occurrence
 	transactions []*transaction // that end with this commit
@@ -118,6 +119,8 @@ type Survey struct {
 
 	runs  []Span           // see FollowCalls
 	calls map[int64]string // the names of their calls, by the time at which they were sent
+	words map[int64][]int  // of those: see [request.Record]
+	kinds map[int64]traits // likewise; nil until they are needed
 }
 
 // NewSurvey returns an empty survey. The function gives the service of a node.
@@ -149,6 +152,7 @@ func (s *Survey) Add(r request.Record) {
 	u.last = r.Sent
 	p := protocols.Purpose(r.Kind)
 	r.Change = r.ChangeFor(p)
+	u.prepares = p.Prepares
 	s.noteCall(one, u, r)
 	if r.Outcome == request.OK {
 		u.served++

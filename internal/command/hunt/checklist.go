@@ -6,6 +6,8 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/memory"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -32,6 +34,18 @@ func (f *Command) checkList(d draw.Drawer, name string) error {
 		return shell.Usage("a checklist targets requests, and sees them only if each service has a machine: %s doctor says whether this host allows machines", shell.Program())
 	}
 	return shell.Usage("the nodes of %s elect a leader or need a majority, so their bugs need several faults at once: use %s", d.System.Name, other)
+}
+
+// earlierList returns the memory that --since names; nil if there is none, or the folder has a list that is continued.
+func (f *Command) earlierList(folder *huntfolder.Folder, say func(string)) *memory.Memory {
+	if begun, _ := folder.Checklist(); f.Since == "" || begun != nil { // the list reports that error
+		return nil
+	}
+	earlier, err := huntfolder.ReadMemory(f.Since, folder.Manifest.System)
+	if err != nil {
+		say(fmt.Sprintf("--since: %v; the list starts anew", err))
+	}
+	return earlier
 }
 
 // report calls a run of a checklist so. Its scenario keeps the name "hunt", because that helps to choose the test commands.

@@ -26,6 +26,7 @@ type Command struct {
 	Nodes          maelstrom.Nodes
 	For, ShrinkFor time.Duration
 	Dir, Shard     string
+	Since          string // only of a checklist
 	Known, Faults  []string
 	Deadline       string
 	First          bool

@@ -9,7 +9,6 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
@@ -50,7 +49,7 @@ func hasUntried(dir string) bool {
 		return false
 	}
 	s, err := folder.Summary()
-	return err == nil && s.Checklist != nil && s.Checklist.Count(listed.Untried) > 0
+	return err == nil && s.Checklist != nil && s.Checklist.Unfinished() > 0
 }
 
 // slurmFlags matches what [Command.runArray] puts before --dir.

@@ -124,7 +124,15 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 	if err != nil {
 		return "", err
 	}
-	works, err := f.works(c, checklist.Options{Named: f.named, Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged})
+	list, runs := checklist.Options{Named: f.named, Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged}, ctx
+	release := func() {}
+	if f.isChecklist {
+		list.Since = f.earlierList(o.Folder, line.Say)
+		list.IsShort = f.Flags.Changed("for")
+		runs, list.GiveUp, release = withLastCheckpoint(ctx, line.Say)
+	}
+	defer release()
+	works, err := f.works(c, list)
 	if err != nil {
 		return "", err
 	}
@@ -135,7 +143,8 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 		fmt.Fprintf(out, "continuing the hunt in that folder: %v of the search is left\n", p.Left.Round(time.Second))
 	}
 	stop := line.Follow(c.Progress)
-	end, err := f.inTime(ctx, c, works)
+	end, err := f.inTime(runs, c, works)
+	release()
 	stop()
 	if need := o.Trials.Need(); need != nil {
 		fmt.Fprintln(out, need)

@@ -15,7 +15,6 @@ import (
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign/capacity"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
@@ -120,7 +119,7 @@ func hasWorkLeft(folder *huntfolder.Folder) bool {
 		return false
 	}
 	list, err := folder.Checklist()
-	hasFaultsLeft := err == nil && list != nil && list.Count(listed.Untried) > 0
+	hasFaultsLeft := err == nil && list != nil && list.Unfinished() > 0
 	return hasFaultsLeft || m.Searches[m.Shard].End == huntfolder.Unfinished
 }
 

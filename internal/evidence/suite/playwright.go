@@ -38,7 +38,9 @@ func (known testsOfUser) add(suites []junit.Suite, flaky map[testID]error) {
 				t.Status = junit.StatusFailed
 			}
 			known[testID{t.Classname, t.Name}] = t.Status
-			known[testID{t.Classname, projectInName.ReplaceAllString(t.Name, "")}] = t.Status
+			if inAnyProject := (testID{t.Classname, projectInName.ReplaceAllString(t.Name, "")}); known[inAnyProject] != junit.StatusFailed {
+				known[inAnyProject] = t.Status
+			}
 		}
 		known.add(s.Suites, flaky)
 	}

@@ -72,6 +72,10 @@ type Record struct {
 	// Call is Sent of the client's request that has caused this one or is this one, or else NoCall or SeveralCalls.
 	Call int64 `json:"call,omitempty"`
 
+	// Words has a number for each word that a client has sent, negative if it has a digit. The numbers hold only within one run.
+	// A [Tally] makes them.
+	Words []int `json:"words,omitempty"`
+
 	// Lone is true of a message that is not one of a pair: it needs no reply, or the callee has sent it unasked. Nobody waits for it.
 	// Replied is then the time from which the callee is known to have had it.
 	Lone bool `json:"lone,omitempty"`

@@ -98,16 +98,20 @@ type Tally struct {
 	resting []Kind
 	signs   *signs
 	key     string
+	words   vocabulary
 }
 
 // NewTally returns an empty tally.
 func NewTally() *Tally {
-	return &Tally{paths: paths{}, totals: map[Kind]*Total{}, signs: newSigns(), key: rand.Text()}
+	return &Tally{paths: paths{}, totals: map[Kind]*Total{}, signs: newSigns(), key: rand.Text(), words: vocabulary{}}
 }
 
 // Add counts a request. It returns it without the values that the tally has learned so far.
 func (t *Tally) Add(r Record) Record {
 	r.Name, r.Marks = t.paths.general(r.Kind), r.Content.marks(t.key)
+	if r.Call == r.Sent && r.Call != NoCall {
+		r.Words = t.words.wordsOf(&r.Content)
+	}
 	r.Writes = slices.Clone(r.Writes)
 	for i, name := range r.Writes {
 		r.Writes[i] = t.paths.general(Kind{To: r.To, Port: r.Port, Protocol: r.Protocol, Name: name})

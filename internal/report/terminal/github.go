@@ -59,7 +59,12 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 	var text strings.Builder
 	rows := map[check.Verdict]*strings.Builder{check.Fail: {}, check.Unknown: {}, check.Pass: {}}
 	counts := map[check.Verdict]int{}
+	skipped := 0
 	for _, r := range results {
+		if r.IsSkipped {
+			skipped++
+			continue
+		}
 		verdict := r.Verdict
 		if rows[verdict] == nil {
 			verdict = check.Unknown
@@ -74,7 +79,11 @@ func WriteMarkdown(w io.Writer, results []runfolder.Result, where string) error 
 		}
 		fmt.Fprintf(rows[verdict], "| %s | %s | %.1f s | %d |\n", markdown(r.Name()), story, r.Seconds, r.Seed)
 	}
-	fmt.Fprintf(&text, "## %d failed, %d unknown, %d passed\n\n", counts[check.Fail], counts[check.Unknown], counts[check.Pass])
+	fmt.Fprintf(&text, "## %d failed, %d unknown, %d passed", counts[check.Fail], counts[check.Unknown], counts[check.Pass])
+	if skipped > 0 {
+		fmt.Fprintf(&text, ", %d left to earlier and later lists", skipped)
+	}
+	text.WriteString("\n\n")
 	const head = "| scenario | what happened | time | seed |\n| --- | --- | ---: | ---: |\n"
 	if counts[check.Fail] > 0 {
 		text.WriteString("### Failed\n\n" + head + rows[check.Fail].String() + "\n")

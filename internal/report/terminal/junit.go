@@ -55,6 +55,10 @@ func WriteJUnit(w io.Writer, results []runfolder.Result) error {
 		detail := &xmlDetail{Message: xmlText(withKind(r, r.Summary)), Type: string(r.Verdict), Text: xmlText(strings.Join(details(r), "\n"))}
 		switch r.Verdict {
 		case check.Pass:
+			if r.IsSkipped {
+				c.Skipped = &xmlDetail{Message: detail.Message}
+				suite.Skipped++
+			}
 		case check.Fail:
 			c.Failure = detail
 			suite.Failures++

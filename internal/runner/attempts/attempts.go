@@ -29,8 +29,11 @@ type Attempts struct {
 	Recovery time.Duration
 	// SeeksFlakes has the first failure that recurs followed by runs without a fault. Among many attempts, a flake will recur by chance.
 	SeeksFlakes bool
+	// Remembered has the tests that the first RunEachTest skips. It may be nil.
+	Remembered []string
 
-	whole      *attempt.Baseline // nil until the first attempt
+	selection  runfolder.Selection // of the last RunEachTest
+	whole      *attempt.Baseline   // nil until the first attempt
 	ofTests    map[string]*attempt.Baseline
 	needsSuite map[string]bool // the tests that have passed alone, but not again
 	calmRuns   map[string]int  // of each test, and of the suite for ""

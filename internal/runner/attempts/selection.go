@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"whitewater/internal/evidence/attempt"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/record"
 )
@@ -17,6 +19,7 @@ const firstTests = 5
 const addCommand = "give --one-test a command that runs only the test $WHITEWATER_TEST"
 
 // RunEachTest runs each test alone, after Rest, and records which can. A checklist learns from their requests which test reaches which site.
+// A second call runs those that the first has skipped.
 func (a *Attempts) RunEachTest(ctx context.Context) error {
 	c := &course{Attempts: a, baseline: a.whole}
 	s := c.runEach(ctx)
@@ -29,6 +32,7 @@ func (a *Attempts) RunEachTest(ctx context.Context) error {
 	if ctx.Err() == nil {
 		a.Commands.NoteSelection(s)
 	}
+	a.selection, a.Remembered = s, nil
 	return ctx.Err()
 }
 
@@ -44,15 +48,24 @@ func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
 	case !selector.MayWork():
 		return runfolder.Selection{WhyNot: "only pytest, Playwright and `go test` are known to the harness: " + addCommand}
 	}
-	pays := false
+	isRemembered := func(name string) bool { return slices.Contains(c.Remembered, name) }
+	pays := len(c.selection.Tests) > 0 || slices.ContainsFunc(selector.Tests, isRemembered)
 	isTangled := c.Recorder.holds(func(*attempt.Traffic) bool { return c.whole.IsTangled() })
 	for n, name := range selector.Tests {
+		if n < len(c.selection.Tests) && !c.selection.Tests[n].IsSkipped() {
+			s.Tests = append(s.Tests, c.selection.Tests[n])
+			continue
+		}
+		if isRemembered(name) {
+			s.Tests = append(s.Tests, runfolder.SingleTest{Name: name})
+			continue
+		}
 		x := c.Commands.RunTest(ctx, name)
 		c.awaitJobs(ctx, usualTail)
 		isAlone := c.Commands.HasPassedAlone(name)
 		isIgnored := len(x.Seen.Passed) >= len(selector.Tests)
 		s.Tests = append(s.Tests, runfolder.SingleTest{Name: name, From: x.From, To: record.Monotonic(), RunsAlone: isAlone})
-		pays = pays || (isAlone && (isTangled || 2*time.Duration(x.To-x.From) < c.Commands.SuiteTime()))
+		pays = pays || (isAlone && (isTangled || suite.IsCheaperAlone(time.Duration(x.To-x.From), c.Commands.SuiteTime())))
 		isHopeless := !pays && (isIgnored || n+1 == min(firstTests, len(selector.Tests)))
 		c.hasLeftovers = c.hasLeftovers || (!isIgnored && (!isAlone || isHopeless))
 		if isHopeless || ctx.Err() != nil {
@@ -66,7 +79,7 @@ func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
 func whyNot(x runfolder.Execution, isAlone bool) string {
 	switch {
 	case isAlone:
-		return "one test takes over half as long as all: make the runner start faster"
+		return "one test takes almost as long as all: make the runner start faster"
 	case x.Outcome != runfolder.Succeeded:
 		return fmt.Sprintf("%q failed alone (%s): make the tests independent, or %s", x.Test, cmp.Or(x.Said, x.How), addCommand)
 	case len(x.Seen.Passed) == 0:

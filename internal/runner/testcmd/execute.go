@@ -71,7 +71,7 @@ func (c *Composer) execute(ctx context.Context, command Command, lane int, start
 		x.Logs = logs
 		x.Said, x.Last = lastWords(stdout.lines(), stderr.lines())
 		x.Printed = printedBy(x, stdout, stderr)
-		if code := p.End().Code; (code == 126 || code == 127) && slices.ContainsFunc(x.Last, cannotStart.MatchString) {
+		if slices.ContainsFunc(x.Last, cannotStart.MatchString) && slices.Contains([]int{126, 127}, p.End().Code) { // End searches all output
 			x.Outcome = runfolder.NotStarted
 		}
 	}

@@ -224,7 +224,8 @@ func (l *List) save() error {
 // goesOnFirst reports whether the list has time for more faults, and knows that the system can pass. A finding is reported at once, so its
 // control runs and its shrinking can wait.
 func (l *List) goesOnFirst() bool {
-	hasTime := l.c.HasTimeForRun() && !l.c.IsClosing()
+	isBeforeDeadline := l.c.Stop.IsZero() || time.Until(l.c.Stop) > l.c.ShrinkFor
+	hasTime := l.c.HasTimeForRun() && isBeforeDeadline && !l.c.IsClosing()
 	return hasTime && !l.c.First && l.driver != nil && !l.IsOver() && l.driver.HasSurvivor()
 }
 

@@ -97,9 +97,10 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 	r.cancel = cancel
 	s := trial.Spec{Stepwise: true, IsOneOfMany: !l.isBrief && !l.c.First}
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
-	if r.copy == nil {
+	if r.copy == nil && l.o.IsShort { // a whole list learns all anew
 		s.Remembered = l.earlier().Suite.Names()
-	} else {
+	}
+	if r.copy != nil {
 		s.OnlyTest = r.copy.OnlyTest()
 		s.NoStudy = s.OnlyTest != "" || r.copy.OnlyWarns()
 	}

@@ -31,7 +31,7 @@ func (l *List) withPast(f listed.Fault) listed.Fault {
 func (l *List) earlierFollowUps() []listed.Fault {
 	return slices.DeleteFunc(l.earlier().FollowUps(), func(f listed.Fault) bool {
 		isAtItsCause := func(other listed.Fault) bool { return other.Template == f.Template && other.LeavesAs(*f.After) }
-		return f.After == nil || !slices.ContainsFunc(l.draft.faults, isAtItsCause) || !l.c.Drawer.Draws(f.Aim.Then)
+		return !slices.ContainsFunc(l.draft.faults, isAtItsCause) || !l.c.Drawer.Draws(f.Aim.Then)
 	})
 }
 
@@ -64,11 +64,16 @@ func (l *List) since(entries []listed.Result) *campaign.Since {
 	return s
 }
 
-// beginMemory keeps the faults that this list lacks, because a short list or one with fewer kinds may only not get to them.
+// beginMemory keeps the faults that this list lacks, because a short list or one with fewer kinds may only not get to them. It cannot tell
+// which of them a change concerns. Those that it has are replaced as it is saved.
 func (l *List) beginMemory() {
+	earlier := l.earlier()
 	l.memory = memory.New(l.c.Folder.Manifest.System)
 	l.memory.Suite = l.suite
-	maps.Copy(l.memory.Faults, l.earlier().Faults)
+	maps.Copy(l.memory.Faults, earlier.Faults)
+	if earlier.HasUnblamed || (len(l.c.Drawer.Without) > 0 && !earlier.Suite.Equals(l.suite)) {
+		l.memory.ChangeAll()
+	}
 }
 
 func (l *List) saveMemory(list huntfolder.Checklist) error {

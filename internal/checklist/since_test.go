@@ -105,6 +105,7 @@ func TestSince_AChangeIsOwedUntilItIsJudged(t *testing.T) {
 	renewal := [][]request.Record{checklisttest.Connection("clients", "api", "POST /renewals"), checklisttest.Connection("api", "pay", charge)}
 	for name, more := range map[string][][]request.Record{
 		"a new call":      renewal,
+		"a request twice": {checklisttest.Connection("api", "pay", charge)},
 		"another request": {checklisttest.Connection("api", "pay", "GET /limits")},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -133,6 +134,22 @@ func TestSince_OnlyAnOldGapInTheVerdictsPasses(t *testing.T) {
 	w.since = w.onDay(t, 2)
 	wantList(t, w.since, check.Unknown, listed.Unjudged, chargeLost)
 	wantList(t, w.onDay(t, 3), check.Pass, listed.Unjudged, chargeLost)
+}
+
+func TestSince_AFindingOutlastsAListWithoutItsVerdict(t *testing.T) {
+	night := world{says: map[string]string{receipt: "mail"}}.onDay(t, 1)
+	next := world{since: night, misses: receipt}.onDay(t, 2)
+	if names := next.Memory().FindingsOutside(nil); !slices.Equal(names, []string{receiptLost}) {
+		t.Errorf("the next list gets the findings %q", names)
+	}
+}
+
+func TestSince_AListOfOtherKindsHidesNoChange(t *testing.T) {
+	w := world{more: [][]request.Record{checklisttest.Connection("api", "pay", "GET /limits")}, faults: []string{"kill"}}
+	w.since = world{faults: []string{"lose-reply", "kill"}}.onDay(t, 1)
+	w.since = w.onDay(t, 2)
+	w.faults, w.change = []string{"lose-reply"}, forFaults(0)
+	wantList(t, w.onDay(t, 3), check.Unknown, listed.Failed)
 }
 
 func TestSince_NamesAFindingThatItCannotTry(t *testing.T) {

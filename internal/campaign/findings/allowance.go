@@ -28,7 +28,7 @@ func Until(ctx context.Context, end time.Time, cause error) (context.Context, co
 // BeginAllowance notes that a finding makes the search pause, unless another does already. It returns how long the other runs may go on;
 // ok is false if that has no new limit. The caller holds the lock.
 func (k *Keeper) BeginAllowance() (grace time.Duration, ok bool) {
-	if k.o.ShrinkFor == 0 || !k.foundAt.IsZero() {
+	if k.o.ShrinkFor == 0 || !k.foundAt.IsZero() || k.hasWaited {
 		return 0, false
 	}
 	k.foundAt = time.Now()
@@ -74,13 +74,6 @@ func (k *Keeper) allowanceOf(f huntfolder.Failure) time.Time {
 func (k *Keeper) ForgetAllowance() {
 	k.allowed = ""
 	k.foundAt = time.Time{}
-}
-
-// restartAllowances lets those of all waiting failures begin now. The caller holds the lock.
-func (k *Keeper) restartAllowances() {
-	for cause := range k.printedAt {
-		k.printedAt[cause] = time.Now()
-	}
 }
 
 // endOfShrinking leaves a third of the allowance to control runs that are still to come.

@@ -82,6 +82,7 @@ type Keeper struct {
 	printedAt    map[string]time.Time // of the failures that this call has found, by their cause
 	allowed      string               // the cause of the failure that had the last allowance
 	allowedUntil time.Time
+	hasWaited    bool // see MayWait
 }
 
 // Open returns a keeper with the failures that the folder has.
@@ -106,7 +107,8 @@ func (k *Keeper) NextWork() func(context.Context) error {
 	k.campaign.Lock()
 	defer k.campaign.Unlock()
 	if k.MayWait() {
-		k.restartAllowances()
+		k.hasWaited = k.hasWaited || len(k.printedAt) > 0
+		clear(k.printedAt) // each gets its whole allowance later
 		return nil
 	}
 	for i, f := range k.failures {

@@ -56,7 +56,7 @@ func (f *Folder) noteUnblamed(s Summary) error {
 		return nil
 	}
 	m.HasUnblamed = slices.ContainsFunc(slices.Concat(s.Failures, s.InDoubt), func(g Group) bool {
-		return !slices.ContainsFunc(s.Checklist.Entries, func(e listed.Result) bool { return e.Cause == g.Cause })
+		return !slices.ContainsFunc(s.Checklist.Entries, func(e listed.Result) bool { return e.Cause == g.Cause && m.CanTryAgain(e.Fault) })
 	})
 	return f.SaveMemory(m)
 }

@@ -29,10 +29,11 @@ const (
 )
 
 // Priority is the order in which faults are tried: by the bugs that a kind has shown for its time, in real applications and among planted
-// bugs. Lost replies and requests have shown most, and take one run of a test. Those that end their run come last.
+// bugs. Lost replies and requests have shown most, and take one run of a test. Those that end their run come last. A migration
+// comes first only for a new copy, whose start it needs.
 func (k Kind) Priority() int {
 	return slices.Index([]Kind{
-		LostReply, NotDone, Crash, Migration, StartAlone, FollowUp, OnLink, Late, Held, Paused, Series, Dead, LateLogin, Kill, Restart, Idle,
+		Migration, LostReply, NotDone, Crash, StartAlone, FollowUp, OnLink, Late, Held, Paused, Series, Dead, LateLogin, Kill, Restart, Idle,
 		Power, LongPause, Forgotten,
 	}, k)
 }

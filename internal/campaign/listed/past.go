@@ -95,14 +95,36 @@ func (r Result) isDoubt() bool { return r.Standing == Unjudged && (r.InDoubt || 
 
 // IsOwed reports whether the fault keeps a short list from passing: a finding or a change has no verdict, or a verdict has got lost.
 func (r Result) IsOwed() bool {
-	lacksVerdict := func(t turnResult) bool {
-		isOld := r.UrgencyOf(t.Turn) == Old
-		if t.standing == Unjudged {
-			return !isOld || r.PastAt(t.Site).Standing != Unjudged
-		}
-		return t.standing == Untried && !isOld
+	return r.isDoubt() || slices.ContainsFunc(r.turns(), r.lacksVerdict)
+}
+
+func (r Result) lacksVerdict(t turnResult) bool {
+	isOld := r.UrgencyOf(t.Turn) == Old
+	if t.standing == Unjudged {
+		return !isOld || r.PastAt(t.Site).Standing != Unjudged
 	}
-	return r.isDoubt() || slices.ContainsFunc(r.turns(), lacksVerdict)
+	return t.standing == Untried && !isOld
+}
+
+// PastsToContinue returns [Fault.Pasts] for a call that tries the unjudged turns again. No old tick must stand for them meanwhile.
+func (r Result) PastsToContinue() []Past {
+	pasts := slices.Clone(r.Pasts)
+	for _, t := range r.turns() {
+		if t.Site < len(pasts) && t.standing == Unjudged && r.lacksVerdict(t) {
+			pasts[t.Site].IsChanged = true
+		}
+	}
+	return pasts
+}
+
+// HadSpares reports whether an earlier list has had a reason to try the fault at a spare site.
+func (f Fault) HadSpares() bool {
+	for at, site := range f.Sites {
+		if site.IsSpare && f.PastAt(at).Standing != Untried {
+			return true
+		}
+	}
+	return false
 }
 
 // Earlier returns what earlier lists say about a fault that this one has not finished, with the oldest of their dates. That is zero unless
@@ -137,6 +159,10 @@ func (r Result) PastsAfter(began time.Time) []Past {
 	bySite := make([][]turnResult, max(1, len(r.Sites)))
 	for _, t := range r.turns() {
 		bySite[t.Site] = append(bySite[t.Site], t)
+		isNewSpare := r.IsAttempt() && r.Sites[t.Site].IsSpare && r.PastAt(t.Site).Standing == Untried
+		if isNewSpare && t.standing == Untried { // only the first site can call for it again, so that is not done either
+			bySite[0] = append(bySite[0], t)
+		}
 	}
 	var all []Past
 	for site, turns := range bySite {
@@ -170,7 +196,7 @@ func (r Result) pastAfter(before Past, turns []turnResult, began time.Time) Past
 	switch {
 	case now.IsFinding():
 		return now
-	case now.Standing == Untried:
+	case now.Standing == Untried, now.Standing == Unjudged && before.IsFinding():
 		return before
 	case !isOpen:
 		return Past{Standing: now.Standing, At: began}

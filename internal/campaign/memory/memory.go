@@ -100,7 +100,8 @@ func (m *Memory) Note(r listed.Result, began time.Time, cost time.Duration, hide
 	if f.HasFinding() {
 		f.Name = hide(r.Name())
 	}
-	if names := fmt.Sprint(r.Aim.Name, " ", r.After, r.Sites); f.HasFinding() && r.Kind == listed.FollowUp && hide(names) == names {
+	isFollowUp := r.Kind == listed.FollowUp && r.After != nil
+	if names := fmt.Sprint(r.Aim.Name, " ", r.After, r.Sites); f.HasFinding() && isFollowUp && hide(names) == names {
 		f.FollowUp = &r.Fault
 	}
 	m.Faults[key] = f
@@ -109,7 +110,7 @@ func (m *Memory) Note(r listed.Result, began time.Time, cost time.Duration, hide
 // FollowUps returns those that have a finding.
 func (m *Memory) FollowUps() (all []listed.Fault) {
 	for _, key := range slices.Sorted(maps.Keys(m.Faults)) {
-		if f := m.Faults[key].FollowUp; f != nil {
+		if f := m.Faults[key].FollowUp; f != nil && f.After != nil && f.Picks == nil { // a file may have been edited
 			all = append(all, *f)
 		}
 	}
@@ -126,6 +127,23 @@ func (m *Memory) FindingsOutside(faults []listed.Fault) (names []string) {
 	}
 	slices.Sort(names)
 	return names
+}
+
+// CanTryAgain reports whether the next list will have a fault that has a finding.
+func (m *Memory) CanTryAgain(f listed.Fault) bool {
+	return f.Kind != listed.FollowUp || m.Faults[KeyOf(f.Name())].FollowUp != nil
+}
+
+// ChangeAll lets every site count as changed.
+func (m *Memory) ChangeAll() {
+	for key, f := range m.Faults {
+		f.Sites = maps.Clone(f.Sites)
+		for site, past := range f.Sites {
+			past.IsChanged = true
+			f.Sites[site] = past
+		}
+		m.Faults[key] = f
+	}
 }
 
 // KeepOnly forgets all faults but some.

@@ -19,9 +19,12 @@ type Suite struct {
 // Call is all of one name.
 type Call struct {
 	Times int `json:"times,omitempty"` // in one run of the suite; 0: that varies, as for a poll
-	// Causes has the requests that it has caused in any run, and is true for those that it has in each.
-	Causes map[Key]bool `json:"causes,omitempty"`
+	// Causes has the requests that it has caused in any run, and how often a single call has at most.
+	Causes map[Key]Range `json:"causes,omitempty"`
 }
+
+// Range is the least and the most of a count, over some runs.
+type Range [2]int
 
 // Test is what one has done alone.
 type Test struct {
@@ -46,14 +49,14 @@ func (s Suite) Names() (all []string) {
 	return all
 }
 
-// causesOther goes only by requests that one side always has and the other never, so that a timer or a cache changes nothing.
+// causesOther goes only by requests that one side always has more often than the other, so that a timer or a cache changes nothing.
 func (c Call) causesOther(other Call) bool {
 	return c.alwaysCausesMore(other) || other.alwaysCausesMore(c)
 }
 
 func (c Call) alwaysCausesMore(other Call) bool {
-	for key, isAlways := range c.Causes {
-		if _, has := other.Causes[key]; isAlways && !has {
+	for key, times := range c.Causes {
+		if times[0] > other.Causes[key][1] {
 			return true
 		}
 	}
@@ -92,6 +95,11 @@ func (s Suite) ExplainsCallsOf(now Suite) bool {
 		}
 	}
 	return true
+}
+
+// Equals reports whether a later suite has the same tests, and these do the same.
+func (s Suite) Equals(now Suite) bool {
+	return slices.Equal(s.Names(), now.Names()) && s.ExplainsCallsOf(now)
 }
 
 // timesOutside counts the calls of the tests that have none of some names.

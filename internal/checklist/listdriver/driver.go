@@ -44,8 +44,9 @@ type Driver struct {
 
 	copies      []*Copy
 	searches    []*search
-	parts       int  // see [task.part]
-	hasOneRound bool // a checkpoint cannot make all checks
+	hangs       []string // the places of the faults after which the system has stayed broken
+	parts       int      // see [task.part]
+	hasOneRound bool     // a checkpoint cannot make all checks
 }
 
 // New returns a driver with the entries of an earlier call, if there was one. Those without a verdict get another chance.

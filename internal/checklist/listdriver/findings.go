@@ -144,6 +144,9 @@ func (r *round) confirm() error {
 	d.join(o)
 	if !d.hasFailed(one) {
 		d.leaveOutLike(one, o.Cause)
+		if trial.HasOnlyStayedBroken(news) {
+			d.hangs = append(d.hangs, one.Place)
+		}
 		d.update() // the finding is now that of its fault
 		d.endRepeatedSearches()
 	}
@@ -204,7 +207,9 @@ func (d *Driver) leaveOutRepeats(suspects []*try, symptoms []trial.Symptom) (has
 // endRepeatedSearches spares the halving of rounds that have failed as a new finding does, on other copies and at its place.
 func (d *Driver) endRepeatedSearches() {
 	for _, s := range d.searches {
-		waiting := slices.DeleteFunc(slices.Clone(s.suspects), func(one *try) bool { return !one.task.isOpen() || one.task.isBusy() })
+		waiting := slices.DeleteFunc(slices.Clone(s.suspects), func(one *try) bool {
+			return !one.task.isOpen() || one.task.isBusy() || one.task.wrong != nil
+		})
 		s.isExplained = s.isExplained || d.leaveOutRepeats(waiting, s.symptoms)
 	}
 }

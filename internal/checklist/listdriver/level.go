@@ -43,7 +43,11 @@ func (t *task) place() {
 	if t.level.urgency == listed.Old {
 		t.level.at = past.At
 	}
-	t.rank = len(e.tasks)
+	for _, other := range e.tasks {
+		if other.level.urgency == t.level.urgency {
+			t.rank++
+		}
+	}
 	t.level.isDepth = t.rank > 0
 }
 
@@ -74,18 +78,16 @@ func (d *Driver) waiting(terms Terms, c *Copy) (all []*task) {
 	return all
 }
 
-// riskyPlaces returns the links and services whose faults have made a checkpoint fail, or may have. One that is known to is taken while
-// another copy has a fault there, so that only one copy at a time waits for the same hang.
+// riskyPlaces returns the links and services whose faults have made the system hang, or are suspects. One of the first is taken while
+// another copy tries a new fault there, so that only one copy at a time waits for the same hang.
 func (d *Driver) riskyPlaces(c *Copy) (isTaken, isRisky map[string]bool) {
 	isTaken, isRisky = map[string]bool{}, map[string]bool{}
-	for _, e := range d.entries {
-		if e.Standing == listed.Failed && e.Origin.Place == e.Place {
-			isRisky[e.Place] = true
-		}
+	for _, place := range d.hangs {
+		isRisky[place] = true
 	}
 	for _, other := range d.copies {
 		for _, one := range other.round {
-			isTaken[one.Place] = isTaken[one.Place] || (other != c && isRisky[one.Place])
+			isTaken[one.Place] = isTaken[one.Place] || (other != c && !other.isOfPart && isRisky[one.Place])
 		}
 	}
 	for _, s := range d.searches {

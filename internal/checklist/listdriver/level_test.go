@@ -56,12 +56,29 @@ func TestDriver_FollowsAnEarlierList(t *testing.T) {
 	}
 }
 
+func TestDriver_TriesANewSpareSiteIfTheOthersWereNeeded(t *testing.T) {
+	old := listed.Past{Standing: listed.Survived, At: time.Unix(100, 0)}
+	for second, want := range map[listed.Past][]string{old: {"0@2", "0@0"}, {}: {"0@0"}} {
+		f := atSites(0, 3)
+		f.Sites[1].IsSpare, f.Sites[2].IsSpare = true, true
+		f.Pasts = []listed.Past{old, second, {IsChanged: true}}
+		if got := newWorld(t, optionsOf(t), []listed.Fault{f}, nil).finish().sequence(); !slices.Equal(got, want) {
+			t.Errorf("the order is %v, want %v", got, want)
+		}
+	}
+}
+
 func TestDriver_AWarningOfAnUnfinishedFaultIsShown(t *testing.T) {
 	w := newWorld(t, optionsOf(t), []listed.Fault{atSites(0, 3)}, map[string]trait{lostAt(0).Name(): odd})
 	w.step()
 	w.terms.IsLate = true
 	if e := w.finish().Entries()[0]; e.Standing != listed.Warned || !e.IsUnfinished() || len(e.Left) != 2 {
 		t.Errorf("it has %+v", e)
+	}
+	later := newWorld(t, w.o, nil, nil)
+	later.Driver = New(w.o, w.Entries())
+	if e := later.finish().Entries()[0]; e.Standing != listed.Warned || e.IsPartial || len(e.Left) > 0 {
+		t.Errorf("after a call in which it did not recur: %+v", e)
 	}
 }
 

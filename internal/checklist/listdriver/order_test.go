@@ -37,7 +37,7 @@ func TestOrder_LetsNoFaultMendOrExcuseAnother(t *testing.T) {
 		}
 	}
 	fixture := listed.Fault{Kind: listed.LostReply, IsAtFixture: true}
-	urgent := []listed.Fault{lost, migration, api, of(listed.Restart, "pay"), db, power, of(listed.Dead, ""), of(listed.Forgotten, ""), fixture}
+	urgent := []listed.Fault{migration, lost, api, of(listed.Restart, "pay"), db, power, of(listed.Dead, ""), of(listed.Forgotten, ""), fixture}
 	for n, later := range urgent[1:] {
 		if order.Compare(urgent[n], later) >= 0 {
 			t.Errorf("item %d does not come before the next", n)

@@ -43,7 +43,7 @@ type task struct {
 	entry *entry
 	listed.Attempt
 	level      level
-	rank       int  // among those of its fault
+	rank       int  // among those of its fault that are as urgent
 	isRepeat   bool // of a fault that was masked
 	hasRepeats bool
 	needsSuite bool // its single test has not served
@@ -59,6 +59,7 @@ type task struct {
 // recall returns an entry with the tasks that it has had, and those that are still open.
 func recall(stored listed.Result) *entry {
 	e := &entry{Result: stored}
+	e.Pasts = stored.PastsToContinue()
 	if e.IsPartial {
 		e.partial = stored
 	}
@@ -95,7 +96,7 @@ func recall(stored listed.Result) *entry {
 // addSite adds the tasks that the site with an index always has, and those that its past calls for.
 func (e *entry) addSite(at int) {
 	site, past := e.Sites[at], e.PastAt(at)
-	if !site.IsSpare || past.IsFinding() {
+	if !site.IsSpare || past.IsFinding() || (past.IsChanged && e.HadSpares()) {
 		e.add(site, 1, false)
 	}
 	for nth := 2; nth <= min(site.InCall, site.Times, survey.MostInCall); nth++ {
@@ -119,6 +120,7 @@ func (e *entry) addVariants(at int) {
 func (e *entry) set(r listed.Result) {
 	r.Fault = e.Fault
 	r.Attempts = e.Attempts
+	r.Left = nil
 	r.Skipped = e.Skipped
 	e.Result = r
 }
@@ -172,6 +174,10 @@ func (e *entry) conclude() bool {
 		e.Fault = e.At(gravest.Site)
 	}
 	e.set(gravest.result)
+	if e.partial.Standing == listed.Warned && (e.Standing == listed.Survived || e.Standing == listed.NotApplicable) { // it need not recur
+		e.set(e.partial)
+		e.IsPartial = false
+	}
 	e.Sightings = nil
 	for _, t := range e.tasks {
 		e.Sightings = append(e.Sightings, t.result.Sightings...)

@@ -35,7 +35,7 @@ func (l *lister) picksOf(i listed.Fault) (all [][]listed.Pick) {
 	}
 	for at := range i.Sites {
 		site := &i.Sites[at]
-		picks := l.Reach.picksAt(i.At(*site), site)
+		picks := l.Reach.picksAt(i.At(*site), site, l.Survey)
 		if picks == nil {
 			picks = l.Survey.picksInSuite(i.At(*site), site)
 		}
@@ -49,22 +49,25 @@ func (l *lister) picksOf(i listed.Fault) (all [][]listed.Pick) {
 
 // picksInSuite puts the variants of a site before its other occurrences. It returns nil if there are none.
 func (s *Survey) picksInSuite(i listed.Fault, site *listed.Site) (picks []listed.Pick) {
-	byRun := s.callsAt(i, *site)
-	var all []placed
-	for n, call := range byRun[len(byRun)-1] {
-		if n < site.Times {
-			all = append(all, placed{Pick: listed.Pick{Nth: n + 1, InSuite: n + 1}, call: call})
-		}
-	}
-	if len(all) == 0 {
-		return nil
-	}
-	first := all[:min(len(all), max(1, site.InCall))]
-	variants := s.variantsAt(i, site, first[0], all)
+	first, variants, all := s.inSuite(i, site)
 	if len(variants) == 0 {
 		return nil
 	}
 	return inOrder(first, variants, all)
+}
+
+// inSuite returns the occurrences of a site in the last run of the whole suite: those of its first call, of its variants, and all.
+func (s *Survey) inSuite(i listed.Fault, site *listed.Site) (first, variants, all []placed) {
+	byRun, _ := s.callsAt(i, *site)
+	for n, one := range byRun[len(byRun)-1] {
+		if nth := n + 1 + one.rejected; n < site.Times {
+			all = append(all, placed{Pick: listed.Pick{Nth: nth, InSuite: nth}, call: one.call})
+		}
+	}
+	if len(all) == 0 {
+		return nil, nil, nil
+	}
+	return all[:min(len(all), max(1, site.InCall))], s.variantsAt(i, site, all[0], all), all
 }
 
 // variantsAt returns the occurrences of a site in the variants of a first call, and sets [listed.Site.Unlike].
@@ -137,19 +140,29 @@ func (r *Reach) busiestAt(i listed.Fault) [][]listed.Pick {
 	return [][]listed.Pick{{{Test: r.tests[slices.Index(kinds, most)].Name, Nth: 1, InSuite: 1}}}
 }
 
-// callsAt returns for each run the call of each occurrence of a site, as a trap counts them. It leaves out the runs in which the request
+// served is an occurrence of a site that has succeeded.
+type served struct {
+	call     int64
+	rejected int // so many of its run have not before it
+}
+
+// callsAt returns for each run the occurrences of a site, and how many others a trap counts. It leaves out the runs in which the request
 // has never done any work.
-func (s *Survey) callsAt(i listed.Fault, site listed.Site) [][]int64 {
-	calls := make([][]int64, len(s.runs))
+func (s *Survey) callsAt(i listed.Fault, site listed.Site) (calls [][]served, rejected []int) {
+	calls, rejected = make([][]served, len(s.runs)), make([]int, len(s.runs))
 	u := s.routes[routeOf(i.Aim)]
 	if u == nil {
-		return calls
+		return calls, rejected
 	}
 	hasWork := make([]bool, len(s.runs))
 	for _, o := range u.occurrences {
 		isInCall := site.Call == "" || site.Call == s.nameOf(o.call)
-		if isInCall && o.isAimedAt(i.Aim, i.Writes, site.Finds) {
-			calls[o.run] = append(calls[o.run], o.call)
+		switch {
+		case !isInCall || !o.isAimedAt(i.Aim, i.Writes, site.Finds):
+		case o.isRejected:
+			rejected[o.run]++
+		default:
+			calls[o.run] = append(calls[o.run], served{o.call, rejected[o.run]})
 			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)
 		}
 	}
@@ -158,16 +171,16 @@ func (s *Survey) callsAt(i listed.Fault, site listed.Site) [][]int64 {
 			calls[n] = nil
 		}
 	}
-	return calls
+	return calls, rejected
 }
 
 // picksAt begins with the first test that reaches a site, or with a new one. It returns nil if none runs alone. r may be nil.
-func (r *Reach) picksAt(i listed.Fault, site *listed.Site) []listed.Pick {
+func (r *Reach) picksAt(i listed.Fault, site *listed.Site, whole *Survey) []listed.Pick {
 	if r == nil {
 		return nil
 	}
-	calls := r.survey.callsAt(i, *site)
-	all, shared := r.occurrences(*site, calls)
+	calls, rejected := r.survey.callsAt(i, *site)
+	all, shared := r.occurrences(*site, calls, rejected)
 	at := slices.IndexFunc(all, func(p placed) bool { return r.standsAlone(p.test) && p.IsNew })
 	if at < 0 {
 		at = slices.IndexFunc(all, func(p placed) bool { return r.standsAlone(p.test) })
@@ -175,7 +188,7 @@ func (r *Reach) picksAt(i listed.Fault, site *listed.Site) []listed.Pick {
 	if at < 0 {
 		return nil
 	}
-	first := slices.Clone(all[at:][:min(len(calls[all[at].test])-all[at].Nth+1, max(1, site.InCall))])
+	first := slices.Clone(all[at:][:min(len(calls[all[at].test])-all[at].inTest+1, max(1, site.InCall))])
 	for n, p := range all {
 		if r.isNeeded[p.test] {
 			all[n].Pick = p.WithSuite()
@@ -183,9 +196,15 @@ func (r *Reach) picksAt(i listed.Fault, site *listed.Site) []listed.Pick {
 		}
 	}
 	variants := r.survey.variantsAt(i, site, first[0], all)
+	isUnseen := func(p placed) bool { return p.call == request.NoCall } // its test has failed alone before it got there
+	if slices.ContainsFunc(all, isUnseen) {
+		if head, others, _ := whole.inSuite(i, site); len(others) > 0 {
+			variants = slices.Concat(variants, head[:1], others)
+		}
+	}
 	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })
 	picks := inOrder(first, variants, all)
-	anywhere := r.survey.callsAt(i, listed.Site{Finds: site.Finds})
+	anywhere, _ := r.survey.callsAt(i, listed.Site{Finds: site.Finds})
 	for at, p := range picks {
 		n := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return t.Name == p.Test })
 		picks[at].IsOnly = n >= 0 && len(calls[n]) == len(anywhere[n])
@@ -207,7 +226,7 @@ func (r *Reach) rank(p placed, shared int) int {
 
 // occurrences returns all of a site in the suite's order. In each test, the first "shared" may be those of a fixture, which the whole
 // suite sets up only once.
-func (r *Reach) occurrences(site listed.Site, calls [][]int64) (all []placed, shared int) {
+func (r *Reach) occurrences(site listed.Site, calls [][]served, rejected []int) (all []placed, shared int) {
 	unplaced := site.Times // those of tests that have failed alone before they got there
 	var times []int
 	for _, own := range calls {
@@ -217,7 +236,7 @@ func (r *Reach) occurrences(site listed.Site, calls [][]int64) (all []placed, sh
 	if reaching := slices.DeleteFunc(slices.Clone(times), func(n int) bool { return n == 0 }); unplaced < 0 && len(reaching) > 1 {
 		shared = min(slices.Min(reaching), max(1, -unplaced/(len(reaching)-1)))
 	}
-	inSuite := shared
+	inSuite, rejectedBefore := shared, 0
 	for n, t := range r.tests {
 		count := times[n]
 		if !t.RunsAlone && unplaced > 0 {
@@ -231,12 +250,18 @@ func (r *Reach) occurrences(site listed.Site, calls [][]int64) (all []placed, sh
 				p.InSuite = inSuite
 				p.IsNew = r.isNew[n]
 			}
-			if nth <= times[n] {
-				p.call = calls[n][nth-1]
-			}
 			p.InSuite = min(p.InSuite, site.Times)
+			if nth > shared {
+				p.InSuite += rejectedBefore
+			}
+			if nth <= times[n] {
+				p.call = calls[n][nth-1].call
+				p.Nth += calls[n][nth-1].rejected
+				p.InSuite += calls[n][nth-1].rejected
+			}
 			all = append(all, p)
 		}
+		rejectedBefore += rejected[n]
 	}
 	dependent := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return !t.RunsAlone })
 	for nth := inSuite + 1; dependent >= 0 && nth <= site.Times; nth++ { // a fixture has made up for them in the count

@@ -17,7 +17,7 @@ import (
 func (r route) key() memory.Key { return memory.KeyOf(r.from, r.to, r.name) }
 
 func (o occurrence) keyAt(one route) memory.Key {
-	return memory.KeyOf(one.from, one.to, one.name, o.isEmpty, o.isEffect, o.writes)
+	return memory.KeyOf(one.from, one.to, one.name, o.isEmpty, o.isEffect, o.isRejected, o.writes)
 }
 
 // Calls returns [memory.Suite.Calls].
@@ -32,9 +32,9 @@ func (s *Survey) Calls() map[memory.Key]memory.Call {
 		}
 		times[name][s.runAt(call)]++
 	}
-	all := map[memory.Key]memory.Call{memory.KeyOf(trap.Background): {Causes: map[memory.Key]bool{}}}
+	all := map[memory.Key]memory.Call{memory.KeyOf(trap.Background): {Causes: map[memory.Key]memory.Range{}}}
 	for name, each := range times {
-		c := memory.Call{Causes: map[memory.Key]bool{}}
+		c := memory.Call{Causes: map[memory.Key]memory.Range{}}
 		if slices.Min(each) == slices.Max(each) {
 			c.Times = each[0]
 		}
@@ -50,18 +50,29 @@ func (s *Survey) Calls() map[memory.Key]memory.Call {
 	return all
 }
 
-// addCauses is sure only of an effect, or of a request within a call that is not also background work. Others may come from a timer.
+// addCauses demands no request of a call that is also background work, and only effects of that work. Others may come from a timer.
 func (s *Survey) addCauses(all map[memory.Key]memory.Call, one route, u *usage) {
-	always := s.timesByCall(u.occurrences, func(o occurrence) bool { return u.matters(o, request.Aim{}) })
-	isInBackground := slices.ContainsFunc(u.occurrences, func(o occurrence) bool { return o.call == request.NoCall })
-	names := map[string]bool{trap.Background: true} // a job can fall within any call
+	inCall, most := map[int64]int{}, map[string][]int{trap.Background: make([]int, len(s.runs))} // a job can fall within any call
 	for _, o := range u.occurrences {
-		names[s.nameOf(o.call)] = true
+		name := s.nameOf(o.call)
+		if most[name] == nil {
+			most[name] = make([]int, len(s.runs))
+		}
+		inCall[o.call]++
+		if o.call != request.NoCall || u.matters(o, request.Aim{}) {
+			most[name][o.run] = max(most[name][o.run], min(inCall[o.call], MostInCall))
+		}
 	}
-	for name := range names {
-		isSure := !isInBackground || (name == trap.Background && u.effects > 0)
+	for name, each := range most {
+		times := memory.Range{slices.Min(each), slices.Max(each)}
+		switch {
+		case name == trap.Background && u.effects > 0:
+			times = memory.Range{min(times[0], 1), MostInCall}
+		case name == trap.Background, inCall[request.NoCall] > 0:
+			times = memory.Range{0, MostInCall}
+		}
 		if c, isUsual := all[memory.KeyOf(name)]; isUsual {
-			c.Causes[one.key()] = always[name] > 0 && isSure
+			c.Causes[one.key()] = times
 		}
 	}
 }
@@ -113,7 +124,7 @@ func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite,
 		}
 		now.Tests = append(now.Tests, test)
 	}
-	if len(skipped) > 0 && !earlier.ExplainsCallsOf(now) {
+	if len(skipped) > 0 && (whole.IsTangled() || !earlier.ExplainsCallsOf(now)) { // parallel tests hide what a call causes
 		return now, false
 	}
 	r.recall(skipped, whole)

@@ -13,13 +13,15 @@ import (
 // Span is a run of the suite that has passed, with the background work after it.
 type Span struct{ From, To int64 }
 
-// occurrence is a request that has succeeded in one of those runs.
+// occurrence is a request that was answered in one of those runs.
 type occurrence struct {
 	run      int
 	call     int64 // see [request.Record]
 	isEmpty  bool
 	isEffect bool
-	writes   request.Names // see [request.Record]
+	// isRejected means that it got an error. It gets no fault, but a trap counts it.
+	isRejected bool
+	writes     request.Names // see [request.Record]
 }
 
 // has reports whether a fault that demands some writes is meant for the occurrence.
@@ -62,8 +64,11 @@ func (s *Survey) noteCall(one route, u *usage, r request.Record) {
 		s.calls[r.Sent] = r.Name
 		s.words[r.Sent] = r.Words
 	}
-	if r.Outcome == request.OK {
-		u.occurrences = append(u.occurrences, occurrence{run, r.Call, r.Status == request.Empty, r.Change == request.Committed, writesOf(r)})
+	if r.Outcome == request.OK || r.Outcome == request.Error {
+		u.occurrences = append(u.occurrences, occurrence{
+			run: run, call: r.Call, writes: writesOf(r),
+			isEmpty: r.Status == request.Empty, isEffect: r.Change == request.Committed, isRejected: r.Outcome == request.Error,
+		})
 	}
 }
 
@@ -83,7 +88,7 @@ func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map
 		if byRun[name] == nil {
 			byRun[name] = make([]int, len(s.runs))
 		}
-		if counts(o) {
+		if counts(o) && !o.isRejected {
 			byRun[name][o.run]++
 		}
 	}
@@ -100,7 +105,7 @@ func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map
 func (s *Survey) timesInFirst(name string, all []occurrence, counts func(occurrence) bool) (n int) {
 	var first int64
 	for _, o := range all {
-		if s.calls[o.call] == name && counts(o) && (n == 0 || o.call == first) {
+		if s.calls[o.call] == name && counts(o) && !o.isRejected && (n == 0 || o.call == first) {
 			first = o.call
 			n++
 		}
@@ -131,7 +136,8 @@ func (l *lister) sitesAt(a request.Aim, writes request.Names) (sites []listed.Si
 		sites = append(sites, site)
 	}
 	if len(sites) == 0 {
-		return []listed.Site{{Request: a.Name, Times: max(1, len(u.occurrences)/len(l.Survey.runs)), Finds: finds}}
+		served := slices.DeleteFunc(slices.Clone(u.occurrences), func(o occurrence) bool { return o.isRejected })
+		return []listed.Site{{Request: a.Name, Times: max(1, len(served)/len(l.Survey.runs)), Finds: finds}}
 	}
 	if len(sites) == 1 && sites[0].Call == trap.Background { // a job may fall within a call
 		sites[0].Call = ""

@@ -2,7 +2,7 @@ package survey
 
 import (
 	"cmp"
-	"maps"
+	"fmt"
 	"slices"
 )
 
@@ -93,25 +93,25 @@ func (s *Survey) variantsBeside(first int64, calls []int64, isPreferred func(cal
 	for _, call := range calls {
 		nearest[call] = s.traitsOf(call).distanceTo(s.traitsOf(first))
 	}
-	for {
-		maps.DeleteFunc(nearest, func(_ int64, d distance) bool {
-			return d.requests+d.words == 0 && (d.numbers == 0 || len(chosen) == mostVariants-1)
-		})
+	for len(chosen) < mostVariants-1 {
 		left := slices.DeleteFunc(slices.Clone(calls), func(call int64) bool { return nearest[call] == distance{} })
 		if len(left) == 0 {
-			return chosen, further
+			return chosen, 0
 		}
 		if slices.ContainsFunc(left, isPreferred) {
 			left = slices.DeleteFunc(left, func(call int64) bool { return !isPreferred(call) })
 		}
 		next := slices.MaxFunc(left, func(a, b int64) int { return nearest[a].compare(nearest[b]) })
-		if len(chosen) < mostVariants-1 {
-			chosen = append(chosen, next)
-		} else {
-			further++
-		}
+		chosen = append(chosen, next)
 		for call, d := range nearest {
 			nearest[call] = slices.MinFunc([]distance{d, s.traitsOf(call).distanceTo(s.traitsOf(next))}, distance.compare)
 		}
 	}
+	others := map[string]bool{}
+	for call, d := range nearest {
+		if t := s.traitsOf(call); d.requests+d.words > 0 {
+			others[fmt.Sprint(t.requests, slices.DeleteFunc(slices.Clone(t.words), func(word int) bool { return word < 0 }))] = true
+		}
+	}
+	return chosen, len(others)
 }

@@ -51,10 +51,14 @@ func lookAt(e listed.Result) look {
 		return lookOf(standing).earlier(at)
 	case len(e.Attempts) > 0:
 		return partlyTried()
-	case slices.ContainsFunc(e.Pasts, func(p listed.Past) bool { return !p.IsChanged && (p.IsBegun || p.Standing != listed.Untried) }):
+	case slices.ContainsFunc(e.Pasts, hasSurvivedSome) && !slices.ContainsFunc(e.Pasts, listed.Past.IsFinding):
 		return partlyTried().earlier(time.Time{})
 	}
 	return lookOf(listed.Untried)
+}
+
+func hasSurvivedSome(p listed.Past) bool {
+	return !p.IsChanged && (p.IsBegun || p.Standing == listed.Survived)
 }
 
 // day returns the date that follows an old mark in a row; "" for any other.

@@ -129,9 +129,10 @@ func (m *Memory) FindingsOutside(faults []listed.Fault) (names []string) {
 	return names
 }
 
-// CanTryAgain reports whether the next list will have a fault that has a finding.
+// CanTryAgain reports whether the next list will try a fault as one with a finding.
 func (m *Memory) CanTryAgain(f listed.Fault) bool {
-	return f.Kind != listed.FollowUp || m.Faults[KeyOf(f.Name())].FollowUp != nil
+	own := m.Faults[KeyOf(f.Name())]
+	return own.HasFinding() && (f.Kind != listed.FollowUp || own.FollowUp != nil)
 }
 
 // ChangeAll lets every site count as changed.

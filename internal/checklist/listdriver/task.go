@@ -177,6 +177,7 @@ func (e *entry) conclude() bool {
 	if e.partial.Standing == listed.Warned && (e.Standing == listed.Survived || e.Standing == listed.NotApplicable) { // it need not recur
 		e.set(e.partial)
 		e.IsPartial = false
+		gravest.Standing = listed.Warned
 	}
 	e.Sightings = nil
 	for _, t := range e.tasks {

@@ -47,10 +47,11 @@ func (l *lister) picksOf(i listed.Fault) (all [][]listed.Pick) {
 	return all
 }
 
-// picksInSuite puts the variants of a site before its other occurrences. It returns nil if there are none.
+// picksInSuite puts the variants of a site before its other occurrences, and passes over rejected ones. It returns nil if there is neither.
 func (s *Survey) picksInSuite(i listed.Fault, site *listed.Site) (picks []listed.Pick) {
 	first, variants, all := s.inSuite(i, site)
-	if len(variants) == 0 {
+	hasRejected := len(all) > 0 && all[len(all)-1].Nth > len(all) && site.IsInCall()
+	if len(variants) == 0 && !hasRejected {
 		return nil
 	}
 	return inOrder(first, variants, all)
@@ -159,8 +160,9 @@ func (s *Survey) callsAt(i listed.Fault, site listed.Site) (calls [][]served, re
 		isInCall := site.Call == "" || site.Call == s.nameOf(o.call)
 		switch {
 		case !isInCall || !o.isAimedAt(i.Aim, i.Writes, site.Finds):
-		case o.isRejected:
+		case o.isRejected && u.effects > 0 && o.call != request.NoCall:
 			rejected[o.run]++
+		case o.isRejected: // how often a poll is depends on time
 		default:
 			calls[o.run] = append(calls[o.run], served{o.call, rejected[o.run]})
 			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)
@@ -204,10 +206,10 @@ func (r *Reach) picksAt(i listed.Fault, site *listed.Site, whole *Survey) []list
 	}
 	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })
 	picks := inOrder(first, variants, all)
-	anywhere, _ := r.survey.callsAt(i, listed.Site{Finds: site.Finds})
+	anywhere, rejectedAnywhere := r.survey.callsAt(i, listed.Site{Finds: site.Finds})
 	for at, p := range picks {
 		n := slices.IndexFunc(r.tests, func(t runfolder.SingleTest) bool { return t.Name == p.Test })
-		picks[at].IsOnly = n >= 0 && len(calls[n]) == len(anywhere[n])
+		picks[at].IsOnly = n >= 0 && len(calls[n]) == len(anywhere[n]) && rejected[n] == rejectedAnywhere[n]
 	}
 	return picks
 }

@@ -16,6 +16,16 @@ func lostCharge(t *testing.T, source survey.Source) listed.Fault {
 	return items[slices.IndexFunc(items, func(i listed.Fault) bool { return i.Subject == "POST /charges" })]
 }
 
+func TestList_PassesOverARejectedRequest(t *testing.T) {
+	pass := recordsOf("oo")
+	pass[1][0].Outcome = request.Error
+	records, runs := checklisttest.SuiteRuns(2, pass...)
+	i := lostCharge(t, checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs))
+	if p := i.Pick(i.Sites[0], 1); p.Nth != 2 || i.Sites[0].Times != 1 {
+		t.Errorf("the first of %+v is %+v", i.Sites, p)
+	}
+}
+
 func TestList_TellsTheVariantsOfACallApart(t *testing.T) {
 	const generated, refunds, declined = 99, 98, 97
 	for name, c := range map[string]struct {

@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -42,7 +43,7 @@ func (f *Command) submit(ctx context.Context, stop time.Time) (check.Verdict, er
 	}
 	if !stop.IsZero() { // tasks wait in the queue, so they get a time; the rest is for the merge
 		array.Words = append(append([]string{self}, f.words("on", "jobs", "out", "dir", "shard", "deadline")...), "--deadline="+stop.Format(time.RFC3339))
-		array.Limit = min(array.Limit, time.Until(stop))
+		array.Limit = min(cmp.Or(array.Limit, time.Until(stop)), time.Until(stop))
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithDeadline(ctx, stop.Add(f.end.Sub(stop)/3))
 		defer cancel()

@@ -18,7 +18,7 @@ import (
 	"whitewater/pkg/harness/load"
 )
 
-// metrics are the Prometheus metrics of "harness up". docs/guides/console.md lists them.
+// metrics are the Prometheus metrics of "harness up". docs/reference/console.md lists them.
 type metrics struct {
 	registry   *prometheus.Registry
 	mux        *http.ServeMux // serves the metrics and the console

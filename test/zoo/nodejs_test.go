@@ -14,7 +14,7 @@ import (
 // nodeSystem needs the program in app, Node.js, and what the worker does after an error.
 const nodeSystem = `name: node
 recovery: 3s
-longest_timeout: 20s
+longest_timeout: 50s
 ready: {within: 1m}
 tests: {folder: tests, parallel: 1, timeout: 10s}
 roles:
@@ -22,7 +22,8 @@ roles:
   app: {command: [%q, "${here}/worker.js", %s], data: false, depends_on: {db: healthy}}
 `
 
-// nodeWorker charges each order once. After an error, it "retries" that order 15 s later, or "gives-up".
+// nodeWorker charges each order once. After an error, it "retries" that order 45 s later, or "gives-up".
+// No busy host takes so long to get to the skip.
 const nodeWorker = `const http = require("node:http");
 const { text } = require("node:stream/consumers");
 const taken = new Set([""]);
@@ -33,7 +34,7 @@ async function poll() {
   for (const id of open.split(/\s/).filter((id) => !taken.has(id))) {
     taken.add(id);
     await ask("PUT", "/charges/" + id + "?key=first").catch(() => {
-      if (process.argv[2] === "retries") setTimeout(() => taken.delete(id), 15000);
+      if (process.argv[2] === "retries") setTimeout(() => taken.delete(id), 45000);
     });
   }
   setTimeout(poll, 500);

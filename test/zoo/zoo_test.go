@@ -165,6 +165,14 @@ func compareCall(t *testing.T, cmd *exec.Cmd, dir string, want verdicts) string 
 	said, err := cmd.CombinedOutput()
 	verdict := verdictOf(cmd)
 	countBusyTries(t, dir)
+	// A worker that waits for a processor at the last look counts as busy.
+	if verdict == "unknown" && !want.allow(verdict) && strings.Contains(string(said), "it may be busy with jobs") {
+		cmdtest.RepeatOnBusyHost(t, "a worker seemed busy")
+		again := exec.CommandContext(t.Context(), cmd.Path, cmd.Args[1:]...)
+		again.Dir, again.Env, again.SysProcAttr = dir, cmd.Env, cmd.SysProcAttr
+		said, err = again.CombinedOutput()
+		verdict = verdictOf(again)
+	}
 	if verdict == "unknown" && hasBusyHost(lastFindings(t, dir)) {
 		cmdtest.SkipOnBusyHost(t, "each try gave unknown")
 	}

@@ -135,7 +135,7 @@ func gravity(e listed.Result) int {
 	if e.Standing == listed.Unjudged && !e.InDoubt {
 		return 1
 	}
-	return 2 * slices.Index(listed.Standings(), e.Standing)
+	return 2 * e.Standing.Gravity()
 }
 
 // doubtsOfList returns why a list keeps its hunt from passing. If there is nothing but the list, all of it must have been survived.

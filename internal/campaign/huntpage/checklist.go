@@ -140,14 +140,14 @@ func (h *Hunt) listOnPage() *pageList {
 	p := &pageList{Counts: h.listCounts(), Share: h.listShare(), Unjudged: h.listUnjudged(), Hidden: cut(h.hiddenRows(), maxCounts)}
 	gravity := func(r *listRow) (most int) {
 		for _, c := range r.Cells {
-			most = max(most, gravityOf(c.Standing))
+			most = max(most, c.Standing.Gravity())
 		}
 		return most
 	}
 	rows := h.listRows()
 	slices.SortStableFunc(rows, func(a, b *listRow) int { return cmp.Compare(gravity(b), gravity(a)) })
 	for _, r := range rows {
-		if r.Subject == listed.OfFirstStart && gravity(r) <= gravityOf(listed.Survived) {
+		if r.Subject == listed.OfFirstStart && gravity(r) <= listed.Survived.Gravity() {
 			p.Migrations = append(p.Migrations, r)
 		} else {
 			p.Rows = append(p.Rows, r)

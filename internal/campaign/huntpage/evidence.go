@@ -76,15 +76,13 @@ func times(n int) string {
 // Evidence returns the attempts of a fault, the gravest first.
 func (c listCell) Evidence() list[evidenceRow] {
 	attempts := slices.Clone(c.Attempts)
-	slices.SortStableFunc(attempts, func(a, b listed.Attempt) int { return cmp.Compare(gravityOf(b.Standing), gravityOf(a.Standing)) })
+	slices.SortStableFunc(attempts, func(a, b listed.Attempt) int { return cmp.Compare(b.Standing.Gravity(), a.Standing.Gravity()) })
 	var rows []evidenceRow
 	for _, a := range attempts {
 		rows = append(rows, evidenceOf(a))
 	}
 	return cut(rows, maxAttempts)
 }
-
-func gravityOf(s listed.Standing) int { return slices.Index(listed.Standings(), s) }
 
 // Facts returns the evidence of the attempt that has decided the fault's mark, in one line. It returns "" if there is none.
 func (c listCell) Facts() string {

@@ -48,7 +48,7 @@ func (h *Hunt) ownerOf(cause string) (owner listed.Result, found bool) {
 		case e.Cause != cause:
 		case e.Standing == listed.Failed && e.Name() == confirmed:
 			return e, true
-		case gravityOf(e.Standing) > gravityOf(owner.Standing):
+		case e.Standing.Gravity() > owner.Standing.Gravity():
 			owner = e
 		}
 	}

@@ -182,7 +182,7 @@ func (l *Line) Suspected(faults int, symptom string) {
 
 // Judged prints a row of the checklist. The entries must have the same place and subject. A hunt omits a row that has only ticks.
 func (l *Line) Judged(entries []listed.Result) {
-	isGrave := func(e listed.Result) bool { return gravityOf(e.Standing) > gravityOf(listed.Survived) }
+	isGrave := func(e listed.Result) bool { return e.Standing.Gravity() > listed.Survived.Gravity() }
 	if !l.isChecklist && !slices.ContainsFunc(entries, isGrave) {
 		return
 	}

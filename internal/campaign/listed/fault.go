@@ -2,6 +2,7 @@ package listed
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -162,6 +163,9 @@ const (
 func Standings() []Standing {
 	return []Standing{Untried, NotApplicable, Survived, Warned, Unjudged, LeftOut, Known, Failed}
 }
+
+// Gravity returns its index in [Standings].
+func (s Standing) Gravity() int { return slices.Index(Standings(), s) }
 
 // Result is what came of a fault, and why.
 type Result struct {

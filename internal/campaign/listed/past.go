@@ -148,7 +148,7 @@ func (r Result) Earlier() (s Standing, at time.Time) {
 }
 
 func graver(a, b Standing) Standing {
-	if slices.Index(Standings(), b) > slices.Index(Standings(), a) {
+	if b.Gravity() > a.Gravity() {
 		return b
 	}
 	return a
@@ -178,7 +178,7 @@ func (r Result) pastAfter(before Past, turns []turnResult, began time.Time) Past
 		if t.standing == Unjudged && r.isDoubt() {
 			t.standing = Failed
 		}
-		if graver(now.Standing, t.standing) != now.Standing {
+		if t.standing.Gravity() > now.Standing.Gravity() {
 			now.Standing = t.standing
 			now.Pick = r.pickOf(t.Turn)
 		}

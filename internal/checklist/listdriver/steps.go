@@ -10,6 +10,7 @@ import (
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
+	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan"
@@ -231,7 +232,7 @@ func (w *writer) lengthOf(a request.Aim) time.Duration {
 
 // Cost estimates how long one try of a fault takes.
 func (t Timing) Cost(i listed.Fault) time.Duration {
-	cost := 400*time.Millisecond + t.Suite
+	cost := suite.BesideTests + t.Suite
 	switch {
 	case i.Kind.Restarts():
 		cost += t.Starts[i.Service] + t.Suite + time.Second

@@ -113,9 +113,10 @@ func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite,
 	}
 	now.Calls = whole.Calls()
 	courses, skipped := r.survey.courses(), map[int]memory.Test{}
+	names := earlier.Names()
 	for n, t := range r.tests {
 		test := memory.Test{Name: t.Name, RunsAlone: t.RunsAlone, Took: time.Duration(t.To - t.From), Courses: courses[n]}
-		if at := slices.Index(earlier.Names(), t.Name); at >= 0 && t.IsSkipped() {
+		if at := slices.Index(names, t.Name); at >= 0 && t.IsSkipped() {
 			test = earlier.Tests[at]
 			skipped[n] = test
 			courses[n] = test.Courses

@@ -38,7 +38,10 @@ func (f *Command) checkList(d draw.Drawer, name string) error {
 
 // earlierList returns the memory that --since names; nil if there is none, or the folder has a list that is continued.
 func (f *Command) earlierList(folder *huntfolder.Folder, say func(string)) *memory.Memory {
-	if begun, _ := folder.Checklist(); f.Since == "" || begun != nil { // the list reports that error
+	if f.Since == "" {
+		return nil
+	}
+	if begun, _ := folder.Checklist(); begun != nil { // the list reports that error
 		return nil
 	}
 	earlier, err := huntfolder.ReadMemory(f.Since, folder.Manifest.System)

@@ -17,11 +17,12 @@ const (
 // ShortPass is the time below which a suite is hardly longer than the start of its runner.
 const ShortPass = 3 * time.Second
 
-// IsCheaperAlone takes the times of one test and of its suite. An attempt costs some time beside them, and a single test needs a run without
-// the fault on each system.
+// BesideTests is what an attempt costs beside its tests.
+const BesideTests = 400 * time.Millisecond
+
+// IsCheaperAlone takes the times of one test and of its suite. A single test also needs a run without the fault on each system.
 func IsCheaperAlone(one, all time.Duration) bool {
-	const beside = 400 * time.Millisecond
-	return 3*(one+beside) < 2*(all+beside)
+	return 3*(one+BesideTests) < 2*(all+BesideTests)
 }
 
 // Passes returns how many show that a system works, while nothing speaks against that.

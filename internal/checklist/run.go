@@ -95,7 +95,8 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 	ctx, cancel := findings.Until(ctx, r.end, errNoTimeToHalve)
 	defer cancel()
 	r.cancel = cancel
-	s := trial.Spec{Stepwise: true, IsOneOfMany: !l.isBrief && !l.c.First}
+	s := trial.Spec{IsOneOfMany: !l.isBrief && !l.c.First}
+	s.Stepwise = true
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
 	if r.copy == nil && l.o.IsShort { // a whole list learns all anew
 		s.Remembered = l.earlier().Suite.Names()

@@ -135,7 +135,7 @@ func tokenFile(path string) (string, error) {
 // Options adds what all runs share to the options of one: its folder, its seed and the like.
 func (s *Launcher) Options(o runner.Options) runner.Options {
 	o.System, o.NoMachines, o.Driver = s.System, s.NoMachines, s.Driver
-	o.Bin, o.ProxyCommand, o.TokenFile = s.Programs.Dir, s.Programs.Proxy, s.TokenFile
+	o.Tools = runner.Tools{Bin: s.Programs.Dir, ProxyCommand: s.Programs.Proxy, TokenFile: s.TokenFile}
 	return o
 }
 

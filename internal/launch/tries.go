@@ -106,9 +106,10 @@ func (t *tries) spec(try int, seed uint64) trial.Spec {
 	s := t.launcher
 	spec := trial.Spec{
 		Plan: t.one.Plan, Dir: folderOfTry(t.folder, t.one, try), Seed: seed, Try: try,
-		StepPause: s.StepPause, Watch: t.watcher, Holder: s.Holder,
+		Watch: t.watcher, Holder: s.Holder,
 		Progress: func(p stage.Progress) { t.screen.Progress(t.name(), p) },
 	}
+	spec.StepPause = s.StepPause
 	if s.Again != nil {
 		spec.Again = s.Again(spec.Seed)
 	} else {

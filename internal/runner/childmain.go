@@ -78,10 +78,8 @@ func (told runRequest) carryOut(ctx context.Context, parent *child.Parent, got r
 	if err != nil {
 		return err
 	}
-	o := Options{
-		System: sys, Dir: told.Dir, Bin: told.Bin, TokenFile: told.TokenFile, ProxyCommand: told.ProxyCommand, Seed: folder.Manifest.Seed,
-		StepPause: told.StepPause, Manner: told.Manner, Progress: func(p Progress) { tell(parent, report{Progress: &p}) },
-	}
+	o := Options{System: sys, Dir: told.Dir, Seed: folder.Manifest.Seed, Tools: told.Tools, Manner: told.Manner}
+	o.Progress = func(p Progress) { tell(parent, report{Progress: &p}) }
 	if told.Hold {
 		o.Hold = hold
 		o.socket = child.Inherited(0)

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"sync"
-	"time"
 
 	"whitewater/internal/cluster"
 	"whitewater/internal/evidence/crash"
@@ -22,15 +21,13 @@ const childName = "whitewater-run"
 
 // runRequest is what the child must do. The plan is in the folder.
 type runRequest struct {
-	Dir            string
-	Bin, TokenFile string
-	ProxyCommand   []string
-	Lines          []int // see plan.Plan.Lines
-	StepPause      time.Duration
-	Manner         Manner
-	Ask            bool // Options.Decided is set
-	Rounds         bool // Options.NextRound is set
-	Hold           bool // Options.Hold is set, and the child inherits its socket
+	Dir    string
+	Lines  []int // see plan.Plan.Lines
+	Tools  Tools
+	Manner Manner
+	Ask    bool // Options.Decided is set
+	Rounds bool // Options.NextRound is set
+	Hold   bool // Options.Hold is set, and the child inherits its socket
 }
 
 // reply is the answer to report.Ask or report.More.
@@ -64,8 +61,7 @@ func runInChild(ctx context.Context, p *plan.Plan, o Options, folder *runfolder.
 		return err
 	}
 	stop, _ := process.Request(ctx, runRequest{ // if the child has ended, its reports show that
-		Dir: o.Dir, Bin: o.Bin, TokenFile: o.TokenFile, ProxyCommand: o.ProxyCommand, Lines: p.Lines(), StepPause: o.StepPause,
-		Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil, Manner: o.Manner,
+		Dir: o.Dir, Lines: p.Lines(), Tools: o.Tools, Manner: o.Manner, Ask: o.Decided != nil, Rounds: o.more != nil, Hold: o.Hold != nil,
 	})
 	defer stop()
 	last := relay(ctx, process, o, folder)

@@ -18,15 +18,12 @@ import (
 
 // Options of one run. System, Dir and Bin are required.
 type Options struct {
-	System    *system.System
-	Dir       string // folder for everything that the run writes; must be empty or missing
-	Bin       string // folder with chaosproxy, and with programs that are not in PATH
-	Seed      uint64
-	TokenFile string         // file with the token of the proxy's control API; "": none
-	Try       int            // counts from 1; all earlier tries had the verdict unknown
-	StepPause time.Duration  // pause between an await and the next action, for people who watch the run
-	Again     string         // the command that repeats this run; for the result
-	Progress  func(Progress) // called five times a second; may be nil
+	System   *system.System
+	Dir      string // folder for everything that the run writes; must be empty or missing
+	Seed     uint64
+	Try      int            // counts from 1; all earlier tries had the verdict unknown
+	Again    string         // the command that repeats this run; for the result
+	Progress func(Progress) // called five times a second; may be nil
 
 	// Decided reports whether the verdict is already certain, from what the folder holds so far. The run then ends. It is asked only while
 	// the run waits for something, so that a run which is about to end anyway stays whole. With best_effort it is asked all along. It
@@ -42,8 +39,6 @@ type Options struct {
 	// Watch is called as soon as clients use the cluster. It may be nil.
 	Watch func(Live) (Observer, error)
 
-	ProxyCommand []string // cluster.Options.ProxyCommand
-
 	// NoMachines makes the nodes of a system that asks for machines use the proxy. It is the reason, which the report gives.
 	NoMachines string
 
@@ -55,14 +50,24 @@ type Options struct {
 	// returns the whole plan with more steps, or nil. After a fault, the new steps must begin with a checkpoint. NextRound may be nil.
 	NextRound func(*runfolder.Folder) *plan.Plan
 
+	Tools
 	Manner
 
 	socket *os.File                       // with Hold: see [attach.Listen]
 	more   func(*runfolder.Folder) []byte // the text of what NextRound returns, fitted to the system
 }
 
-// Manner has the options that say how the suite and the checks run. A child process gets them as they are.
+// Tools has the options that all runs of a command share. A child process gets them as they are.
+type Tools struct {
+	Bin          string   // folder with chaosproxy, and with programs that are not in PATH
+	ProxyCommand []string // cluster.Options.ProxyCommand
+	TokenFile    string   // file with the token of the proxy's control API; "": none
+}
+
+// Manner has the options that say how the steps, the suite and the checks run. A child process gets them as they are.
 type Manner struct {
+	StepPause time.Duration // pause between an await and the next action, for people who watch the run
+
 	// Stepwise has NextRound called before the checks of a round, too, so that its steps need no checkpoint. If it returns the plan
 	// unchanged, the checks are made, and it is called again with a folder that can be judged.
 	Stepwise bool

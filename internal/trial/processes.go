@@ -53,8 +53,8 @@ func (r *Processes) options(s Spec) runner.Options {
 	o.Decided = s.Decided
 	o.Watch = s.Watch
 	o.Switch = s.Switch
-	o.StepPause = s.StepPause
-	o.Manner = runner.Manner{Stepwise: s.Stepwise, OnlyTest: s.OnlyTest, Remembered: s.Remembered, Learned: r.learned.get()}
+	o.Manner = s.Manner
+	o.Learned = r.learned.get()
 	if s.Experiment != nil && s.OnlyTest == "" { // it learns the names from its own runs of the suite
 		o.Learned.Tests = nil
 	}

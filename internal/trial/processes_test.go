@@ -1,6 +1,10 @@
 package trial
 
-import "testing"
+import (
+	"testing"
+
+	"whitewater/internal/runner"
+)
 
 func TestProcesses_HandsTheTestsOn(t *testing.T) {
 	var r Processes
@@ -13,7 +17,7 @@ func TestProcesses_HandsTheTestsOn(t *testing.T) {
 		want int
 	}{
 		"a run":                        {Spec{}, 2},
-		"an experiment with one test":  {Spec{Experiment: &Experiment{}, OnlyTest: "pay"}, 2},
+		"an experiment with one test":  {Spec{Experiment: &Experiment{}, Manner: runner.Manner{OnlyTest: "pay"}}, 2},
 		"an experiment with the suite": {Spec{Experiment: &Experiment{}}, 0},
 	} {
 		if got := r.options(c.spec).Learned.Tests; len(got) != c.want {

@@ -28,10 +28,9 @@ type Spec struct {
 	IsOneOfMany bool
 	// NoStudy means that a failure of the suite will not count, and so is not worth a study.
 	NoStudy bool
-	// OnlyTest is all that the run needs of the suite. It gets the whole suite if that test cannot run alone on a new system.
-	OnlyTest string
-	// Remembered is that of [runner.Manner].
-	Remembered []string
+
+	// Manner needs no Learned. The run gets the whole suite if its OnlyTest cannot run alone on a new system.
+	runner.Manner
 
 	// See [runner.Options] for these. Each may be nil.
 	Progress  func(stage.Progress)
@@ -39,8 +38,6 @@ type Spec struct {
 	Decided   func(context.Context, *runfolder.Folder) bool
 	Watch     func(runner.Live) (runner.Observer, error)
 	Switch    cluster.Switch
-	Stepwise  bool
-	StepPause time.Duration
 
 	Holder     *Holder     // keeps the nodes if the run fails; may be nil
 	Experiment *Experiment // nil: the run is judged

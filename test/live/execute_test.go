@@ -36,7 +36,7 @@ func live(ctx context.Context, t *testing.T, text string, at func(runner.Live, s
 	if err := errors.Join(systemErr, err); err != nil {
 		t.Fatal(err)
 	}
-	o := runner.Options{System: raftnode, Dir: filepath.Join(t.TempDir(), "run"), Bin: cmdtest.Bin(t), Seed: 1}
+	o := runner.Options{System: raftnode, Dir: filepath.Join(t.TempDir(), "run"), Tools: runner.Tools{Bin: cmdtest.Bin(t)}, Seed: 1}
 	if at != nil {
 		o.Watch = func(l runner.Live) (runner.Observer, error) { return observer{l, at}, nil }
 	}

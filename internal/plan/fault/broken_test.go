@@ -139,7 +139,7 @@ func (c attempt) expect(t *testing.T, want check.Verdict) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}}
+	o := runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, Tools: runner.Tools{ProxyCommand: []string{self, "-harnesstest.proxy"}}}
 	if slices.Contains(c.changes, idle()[1]) {
 		o.Watch = func(l runner.Live) (runner.Observer, error) { return serveOutside(t, l) }
 	}

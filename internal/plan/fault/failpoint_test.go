@@ -53,7 +53,7 @@ func runWithBoot(t *testing.T, check, steps string) runfolder.Result {
 	script := fmt.Sprintf(`sh, -c, 'cd ${data}; %s; echo 1 > boot || exit 1; exec "$0" "$@"', %q`, check, self)
 	actions := "failover: 300ms\nrecovery: 1m\nactions: {mark: [{send: PUT /marked, body: x}]}\n"
 	sys := must(system.Parse("store.yaml", []byte(strings.NewReplacer("SELF", script, `"^ready"`, `"^ready", within: 1m`).Replace(storeFile)+actions)))
-	result, err := trial.Execute(t.Context(), must(parseSteps(steps)), runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	result, err := trial.Execute(t.Context(), must(parseSteps(steps)), runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, Tools: runner.Tools{ProxyCommand: []string{self, "-harnesstest.proxy"}}})
 	if strings.Contains(result.Summary, "seccomp") {
 		t.Skip(result.Summary)
 	} else if err != nil {
@@ -106,7 +106,7 @@ func TestBestEffort_KeepsTheMajority(t *testing.T) {
 	sys := must(system.Parse("store.yaml", []byte(strings.NewReplacer("SELF", slow, `"^ready"`, `"^ready", within: 1m`).Replace(storeFile)+"needs_majority: true\nrecovery: 5s\n")))
 	s := must(parseSteps("{kill: n1, name: first}, {heal: first, within: 50ms}, {kill: n2}"))
 	s.BestEffort = true
-	result, err := trial.Execute(t.Context(), s, runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	result, err := trial.Execute(t.Context(), s, runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, Tools: runner.Tools{ProxyCommand: []string{self, "-harnesstest.proxy"}}})
 	if f := result.Faults; err != nil || len(f) != 2 || f[0].End() > f[1].From {
 		t.Errorf("seed 1: %+v, %v", f, err)
 	}

@@ -68,7 +68,7 @@ func runFlawed(t *testing.T, flaw, keys, steps, more string) runfolder.Result {
 	sys := must(system.Parse("store.yaml", []byte(text)))
 	s := must(plan.Parse("trial.yaml", []byte("name: trial\ndescription: x\nload: {clients: 3, keys: 2, rate: 300}\nexpect: {ok: {put: 1}, recovery: "+recovery+"}\n"+
 		"timeline: [{await: {ops: 30}, within: 30s}, "+steps+"]\n"+more)))
-	result, err := trial.Execute(t.Context(), s, runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}})
+	result, err := trial.Execute(t.Context(), s, runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, Tools: runner.Tools{ProxyCommand: []string{self, "-harnesstest.proxy"}}})
 	if err != nil {
 		t.Fatal(err)
 	}

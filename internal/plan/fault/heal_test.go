@@ -83,7 +83,7 @@ func TestUnfinished_AFaultThatEndsTheRunHasItsHits(t *testing.T) {
   timeline: [{await: {ops: 30}}, {drop: {method: Ping}}, {await: {ops: 200}, within: 30s}, {await: {ops: 1000000}, name: last}]}`)))
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	o := runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, ProxyCommand: []string{self, "-harnesstest.proxy"}}
+	o := runner.Options{System: sys, Dir: t.TempDir(), Seed: 1, Tools: runner.Tools{ProxyCommand: []string{self, "-harnesstest.proxy"}}}
 	o.Progress = func(p stage.Progress) {
 		if p.Phase == "last" {
 			interrupt()

@@ -120,12 +120,8 @@ func (d *Driver) triesAll() bool { return !d.o.MayStayOpen && !d.o.First }
 
 // isWorthAStart reports whether the present copies would still have work when a new one is ready.
 func (d *Driver) isWorthAStart(waiting []*task, terms Terms) bool {
-	var work time.Duration
-	for _, t := range waiting {
-		work += t.cost(terms.Timing)
-	}
 	lasting := slices.DeleteFunc(slices.Clone(d.copies), (*Copy).isInLastRound)
-	return work > time.Duration(len(lasting))*terms.Start
+	return totalCost(waiting, terms.Timing) > time.Duration(len(lasting))*terms.Start
 }
 
 func (d *Driver) roundSize() int {

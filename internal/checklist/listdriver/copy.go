@@ -22,8 +22,8 @@ const mostSteps = 300
 // mostBytes ends a round before the plan gets too large to be read.
 const mostBytes = 200 << 10
 
-// quickSteps is how many attempts with a single test a copy gets at once. Each look at its record costs about as much as one.
-const quickSteps = 6
+// quickTime is how long the attempts may take that a copy gets at once. Each look at its record costs about as much as a quick one.
+const quickTime = 6 * time.Second
 
 // Look is what a copy has recorded so far.
 type Look struct {
@@ -95,6 +95,7 @@ func (d *Driver) Begin(terms Terms) (*Copy, error) {
 	p, err := d.planOf(c.take(tasks), terms.Timing)
 	c.plan = p
 	d.copies = append(d.copies, c)
+	d.starts++
 	return c, err
 }
 
@@ -142,16 +143,16 @@ func (c *Copy) take(tasks []*task) []*try {
 	return c.round[len(c.round)-len(tasks):]
 }
 
-// takeSeveral is take, but goes on with further tasks while all are quick.
+// takeSeveral is take, but goes on with further tasks while all are quick, up to quickTime.
 func (c *Copy) takeSeveral(tasks []*task, terms Terms) []*try {
 	from := len(c.round)
 	c.take(tasks)
-	for len(c.round)-from < quickSteps && c.round[len(c.round)-1].task.isQuick() {
+	for c.round[len(c.round)-1].task.isQuick() {
 		last := c.round[len(c.round)-1].task
 		last.state = passedOn // on this copy, the next task of its fault keeps the order
 		next := c.following(tasksOf(c.round), terms)
 		last.state = running
-		if len(next) == 0 || !next[0].isQuick() {
+		if len(next) == 0 || !next[0].isQuick() || totalCost(append(tasksOf(c.round[from:]), next[0]), terms.Timing) > quickTime {
 			break
 		}
 		if next[0].entry == last.entry {

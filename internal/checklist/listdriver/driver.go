@@ -45,6 +45,7 @@ type Driver struct {
 	copies      []*Copy
 	searches    []*search
 	hangs       []string // the places of the faults after which the system has stayed broken
+	starts      int      // of copies, without the one that has made the survey
 	parts       int      // see [task.part]
 	hasOneRound bool     // a checkpoint cannot make all checks
 }

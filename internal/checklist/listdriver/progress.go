@@ -36,6 +36,8 @@ func (t *task) wasMade() bool { return t.state == made || t.Standing != listed.U
 // reliable. Repeats are expected as often as they have come so far.
 func (d *Driver) Work(terms Terms) (done, rest time.Duration) {
 	var repeats, possible, repeatable time.Duration
+	newCopy := terms.Start + 2*terms.Timing.Suite // with its last checks
+	done = time.Duration(d.starts) * newCopy
 	for _, e := range d.entries {
 		for _, t := range e.tasks {
 			work := t.work(terms)
@@ -46,6 +48,9 @@ func (d *Driver) Work(terms Terms) (done, rest time.Duration) {
 			case t.isOpen():
 				rest += work
 				repeatable += t.possibleRepeats() * work
+			}
+			if t.isOpen() && !t.isBusy() && t.entry.NeedsNewSystem() {
+				rest += newCopy
 			}
 			if t.isRepeat {
 				repeats += work
@@ -63,9 +68,6 @@ func (t *task) work(terms Terms) time.Duration {
 	work := t.cost(terms.Timing)
 	if t.entry.Kind.Waits() {
 		work /= waitingTogether
-	}
-	if t.entry.NeedsNewSystem() {
-		work += terms.Timing.NewSystem()
 	}
 	return work
 }

@@ -177,13 +177,24 @@ func (e *entry) conclude() bool {
 	if e.partial.Standing == listed.Warned && (e.Standing == listed.Survived || e.Standing == listed.NotApplicable) { // it need not recur
 		e.set(e.partial)
 		e.IsPartial = false
-		gravest.Standing = listed.Warned
+		cmp.Or(e.taskWarnedBefore(), gravest).Standing = listed.Warned
 	}
 	e.Sightings = nil
 	for _, t := range e.tasks {
 		e.Sightings = append(e.Sightings, t.result.Sightings...)
 	}
 	return true
+}
+
+// taskWarnedBefore returns the task that has had a warning in an earlier call; nil if there is none.
+func (e *entry) taskWarnedBefore() *task {
+	for _, t := range e.tasks {
+		hadWarning := func(a listed.Attempt) bool { return a.Site == t.Site && a.Nth == t.Nth && a.Standing == listed.Warned }
+		if slices.ContainsFunc(e.partial.Attempts, hadWarning) {
+			return t
+		}
+	}
+	return nil
 }
 
 // resultSoFar returns the gravest doubt, known finding or warning of a fault that is still open; an empty result if it has none.
@@ -240,6 +251,13 @@ func (t *task) cost(timing Timing) time.Duration {
 		timing.Suite = timing.OneTest
 	}
 	return timing.Cost(t.entry.Fault)
+}
+
+func totalCost(tasks []*task, timing Timing) (sum time.Duration) {
+	for _, t := range tasks {
+		sum += t.cost(timing)
+	}
+	return sum
 }
 
 func (t *task) isOpen() bool { return t.Standing == listed.Untried && t.entry.isOpen() }

@@ -14,7 +14,7 @@ func newChecklistCommand() *cobra.Command {
 	f := hunt.Checklist()
 	cmd := &cobra.Command{
 		Use:   "checklist SYSTEM",
-		Short: "Try each distinct fault on a system of services once, and name the request behind each bug",
+		Short: "Try each distinct fault on a system of services, and name the request behind each bug",
 		Long: "Learn what the services do under your tests, try each distinct fault, and end. Each finding has a scenario of one fault.\n" +
 			"SYSTEM is a compose file or its folder, or a system file with roles. Give it your tests with --suite or --tests.\n" +
 			"Ctrl-C makes a last checkpoint, and --dir continues the list.\n\n" +

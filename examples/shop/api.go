@@ -25,7 +25,7 @@ func (a api) routes() http.Handler {
 
 func (a api) charge(order string) (err error) {
 	for range 3 {
-		key := rand.Text() // the bug: each attempt has a new idempotency key
+		key := rand.Text() // the bug: each try has a new idempotency key
 		if a.fixed {
 			key = order
 		}

@@ -116,7 +116,7 @@ func (t *testCommands) judgeExecution(x runfolder.Execution) (_ check.Finding, b
 		f.Summary = phrase.WithError(crash.AboveHint(x.Last, x.Said), f.Summary) // the hint stays, because users' patterns may match it
 		if wrong, is := t.suite.wrongResultIn(x); is {
 			f.Said = wrong.Failure.String()
-			f.Summary = fmt.Sprintf("%s (%s, %s)", f.Said, x, wrong.whyWrong())
+			f.Summary = phrase.WrongResult(f.Said, wrong.whyWrong())
 		}
 		if isOfAttempt {
 			f.Summary = TextOf(failed)

@@ -3,6 +3,7 @@ package judge
 import (
 	"slices"
 
+	"whitewater/internal/base/phrase"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
@@ -38,9 +39,9 @@ func (s Sighting) lacksControl() bool {
 // whyWrong ends the headline of a wrong result.
 func (s Sighting) whyWrong() string {
 	if s.control == suite.Mishandled {
-		return "but not if the request is lost before any work is done"
+		return phrase.NeedsTheWork
 	}
-	return "although no error stopped it"
+	return phrase.WithoutError
 }
 
 // ByControl returns what a control run shows about each of some sightings.

@@ -2,7 +2,7 @@ package phrase
 
 import "strings"
 
-// Why the failure of a test in an attempt is a wrong result.
+// Why the failure of a test is a wrong result.
 const (
 	WithoutError = "the test had got no error"
 	NeedsTheWork = "it does not come if the request is lost before any work is done"

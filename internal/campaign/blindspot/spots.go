@@ -41,7 +41,7 @@ func wordings() []Spot {
 		{Kind: Uncalled, What: "services to which no request was seen", Remedy: "Let a test use them, over TCP and by their names, not through a Unix socket or localhost"},
 		{Kind: Rare, What: "effects that were too rare", Remedy: "Let each run of the tests cause them"},
 		{Kind: ChangingCall, What: "calls that differ from run to run", Remedy: "Make them in each run, and use a number or a UUID for a random part of a path"},
-		{Kind: Parallel, What: "single calls that run in parallel", Remedy: "These ticks are samples. If whole tests run in parallel, run one at a time, or let --one-test run each alone"},
+		{Kind: Parallel, What: "which of several parallel calls makes these requests", Remedy: "Their ticks are samples. If whole tests run in parallel, run one at a time, or let --one-test run each alone"},
 		{Kind: BesideLoad, What: "single calls beside other load", Remedy: "These ticks are samples, so begin a new list with the suite alone"},
 		{Kind: SharedFaults, What: "templates at the faults that an earlier one has too", Remedy: "To try those with their checks, name one of their folders with --tests"},
 		{Kind: Skipped, What: "skipped tests", Remedy: "Give them what they need to run"},

@@ -183,7 +183,10 @@ func (k *Keeper) keep(f *huntfolder.Failure, name string, r shrink.Result) (hunt
 	named := *r.Plan
 	const failsWith = " It fails with: "
 	drawn, _, _ := strings.Cut(r.Plan.Description, failsWith) // the plan may have been kept before
-	named.Name, named.Description = name, drawn+failsWith+strings.Join(strings.Fields(f.Cause), " ")
+	named.Name, named.Description = name, drawn
+	if f.Item == "" { // the scenario of a single fault says enough
+		named.Description += failsWith + strings.Join(strings.Fields(f.Cause), " ")
+	}
 	text, err := named.Marshal()
 	if err != nil {
 		return e, err

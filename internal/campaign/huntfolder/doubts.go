@@ -52,7 +52,7 @@ func (s *Summary) doubts(m Manifest, searches map[int]Search) (all []string) {
 		all = append(all, "the deadline left less than half of "+search)
 	}
 	if len(m.Changed) > 0 {
-		all = append(all, some(m.Changed)+" changed during the hunt")
+		all = append(all, some(m.Changed)+" changed during the "+m.Noun())
 	}
 	return all
 }

@@ -101,7 +101,7 @@ func requireEmpty(dir string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		if e.Name() != lockFile && e.Name() != manifestFile+unfinished {
-			return fmt.Errorf("%s is not empty, it has %s: choose a new folder for the hunt", dir, e.Name())
+			return fmt.Errorf("%s is not empty, it has %s: choose a new folder for the results", dir, e.Name())
 		}
 	}
 	return err
@@ -146,7 +146,7 @@ func (f *Folder) Lock() (unlock func(), err error) {
 	if err := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
 		file.Close()
 		if errors.Is(err, syscall.EWOULDBLOCK) {
-			return nil, fmt.Errorf("another hunt or merge writes to %s: wait until it ends, or choose another folder", f.Dir)
+			return nil, fmt.Errorf("another hunt, checklist or merge writes to %s: wait until it ends, or choose another folder", f.Dir)
 		}
 		return nil, fmt.Errorf("lock %s: %w: choose a folder on a file system that has flock", file.Name(), err)
 	}

@@ -152,7 +152,7 @@ func TestMerge_Refuses(t *testing.T) {
 	refused(site, a, "another index.html")
 	busy := merge(t, a)
 	defer must(busy.Lock())()
-	refused(busy.Dir, a, "another hunt or merge")
+	refused(busy.Dir, a, "another hunt, checklist or merge")
 }
 
 func TestMerge_Doubts(t *testing.T) {

@@ -22,6 +22,14 @@ func (f Files) Differences(other Files) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(both)), func(name string) bool { return f[name] == other[name] })
 }
 
+// Noun returns the word for it in messages.
+func (m Manifest) Noun() string {
+	if m.IsChecklist {
+		return "checklist"
+	}
+	return "hunt"
+}
+
 // Difference says why two manifests are not about the same hunt. It returns "" if they are, as far as both can tell.
 func (m Manifest) Difference(n Manifest) string {
 	isSameSystem := m.Digest == n.Digest || (m.Portable != "" && m.Portable == n.Portable)

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
+	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
@@ -43,6 +44,7 @@ func (c listCell) Remark() string {
 
 func (h *Hunt) cellOf(e listed.Result) listCell {
 	c := listCell{Result: e, Look: lookAt(e)}
+	c.Text = strings.TrimPrefix(e.Text, plan.FindCommand+": ") // the text names the test or the command
 	if i := slices.IndexFunc(h.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
 		if example := h.exampleOf(h.Failures[i]); example != nil {
 			c.Report, c.Link, c.Again = example.Report, example.ReportLink, example.Command
@@ -104,7 +106,7 @@ func (h *Hunt) notesOfList() (notes []string) {
 	notes = h.notesOfLimits()
 	var idle []string
 	for _, e := range h.Checklist.Entries {
-		if e.Standing == listed.NotApplicable && e.Subject != listed.OfConnections {
+		if e.Standing == listed.NotApplicable {
 			idle = append(idle, e.Name())
 		}
 	}
@@ -174,7 +176,7 @@ func (h *Hunt) listResults(whole runfolder.Result) (all []runfolder.Result) {
 		}
 		c, r := h.cellOf(e), whole
 		r.Scenario, r.Seconds = line(e.Name()), seconds
-		r.Summary = line(cmp.Or(e.Text, c.Look.Sentence()+c.share()))
+		r.Summary = line(cmp.Or(c.Text, c.Look.Sentence()+c.share()))
 		r.Story = line(c.Happened()) + ": " + r.Summary
 		if facts := c.Facts(); facts != "" && e.Standing == listed.Failed {
 			r.Story += "\n" + facts

@@ -91,8 +91,13 @@ func (c listCell) Facts() string {
 		return ""
 	}
 	row := evidenceOf(c.Attempts[at])
+	return factsLine(row.Call, row.Answer, c.whatWasDone(c.Attempts[at]), row.Done)
+}
+
+// factsLine leaves out what is not known.
+func factsLine(call, answer, counted, howOften string) string {
 	var parts []string
-	for _, fact := range [][2]string{{"call", row.Call}, {"answer", row.Answer}, {c.whatWasDone(c.Attempts[at]), row.Done}} {
+	for _, fact := range [][2]string{{"call", call}, {"answer", answer}, {counted, howOften}} {
 		if fact[1] != "" {
 			parts = append(parts, fact[0]+": "+fact[1])
 		}

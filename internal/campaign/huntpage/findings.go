@@ -64,8 +64,8 @@ func (h *Hunt) withOthers(owner listed.Result) finding {
 				continue
 			}
 			other := otherFault{listCell: h.cellOf(e)}
-			if s != listed.LeftOut && e.Text != owner.Text {
-				other.Message = e.Text
+			if s != listed.LeftOut && other.Text != f.Text {
+				other.Message = other.Text
 			}
 			f.Others = append(f.Others, other)
 		}

@@ -69,10 +69,10 @@ func (h *Hunt) hiddenLines() []string {
 	if len(rows.Shown) == 0 {
 		return nil
 	}
-	lines := []string{"", "hidden faults: the call succeeded, its effect was not done as usual, and no test noticed (they change no verdict)"}
+	lines := []string{"", "hidden faults: the call succeeded, its effect was lost or doubled, and no test noticed (they change no verdict)"}
 	for _, r := range rows.Shown {
-		call := strings.TrimSuffix(r.Call+" answered "+r.Answer(), " answered ")
-		lines = append(lines, "  "+line(fmt.Sprintf("%s; `%s` (%s) done: %s", call, r.Request, r.Place, r.Done())))
+		effect := fmt.Sprintf("`%s` (%s) done", r.Request, r.Place)
+		lines = append(lines, "  "+factsLine(r.Call, r.Answer(), effect, r.Done()))
 	}
 	if rows.More > 0 {
 		lines = append(lines, fmt.Sprintf("  … and %d more on the page", rows.More))

@@ -130,7 +130,7 @@ func activityText(a campaign.Activity) string {
 
 // NotStarted says why the first run has not started.
 func (l *Line) NotStarted(cause string) {
-	l.show("the system did not start, and the hunt tries again: "+cause, true)
+	l.show("the system did not start, and the harness tries again: "+cause, true)
 }
 
 // Found announces a failure.
@@ -144,9 +144,9 @@ func (l *Line) Found(f huntfolder.Failure) {
 
 // Listed announces the checklist.
 func (l *Line) Listed(list campaign.Listed) {
-	text := fmt.Sprintf("started in %s; ", duration(list.Start.Round(time.Second).Seconds()))
+	text := fmt.Sprintf("started in %s; ", duration(max(1, list.Start.Round(time.Second).Seconds())))
 	if list.Suite > 0 {
-		text += fmt.Sprintf("the suite passes in %s; ", duration(list.Suite.Seconds()))
+		text += fmt.Sprintf("the suite passes in %s; ", duration(max(0.1, list.Suite.Seconds())))
 	}
 	l.show(text+fmt.Sprintf("up to %s to try, in about %s", count(list.Faults, "fault"), roughly(list.Length)), true)
 	if list.Since != nil {

@@ -84,7 +84,7 @@ func (f *Command) options() (campaign.Options, error) {
 	case f.On != "local" && f.On != "slurm":
 		return o, shell.Usage("--on %s: choose from local, slurm; other engines run --shard i/n", f.On)
 	case f.On == "local" && f.Jobs != 0:
-		return o, shell.Usage("--jobs is for --on slurm: on this machine, use --parallel")
+		return o, shell.Usage("--jobs is for --on slurm: on this host, use --parallel")
 	case f.On == "slurm" && (f.Jobs < 1 || f.Jobs > maxJobs || f.Shard != "1/1"):
 		return o, shell.Usage("--on slurm needs --jobs from 1 to %d, and chooses the shards itself", maxJobs)
 	}

@@ -148,7 +148,7 @@ func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, er
 			difference = cmp.Or(difference, "the shards differ")
 		}
 		if difference != "" {
-			return nil, shell.Usage("%s has another hunt: %s: choose another --dir; that hunt was: %s", f.Dir, difference, o.Again)
+			return nil, shell.Usage("%s has another %s: %s: choose another --dir; that one was: %s", f.Dir, o.Noun(), difference, o.Again)
 		}
 		old.Manifest.Format, old.Manifest.Files, old.Manifest.Portable = huntfolder.Format, m.Files, m.Portable // format 1 has no files
 		old.Manifest.Source, old.Manifest.Harness = m.Source, m.Harness

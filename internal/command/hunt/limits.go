@@ -60,7 +60,7 @@ func (f *Command) checkFaults(d draw.Drawer) error {
 	kinds, unavailable := d.Faults()
 	for _, kind := range f.kinds {
 		if why := unavailable[draw.KindNeededBy(kind)]; why != "" {
-			return shell.Usage("--faults %s: this hunt cannot have it: %s: remove it from the list", kind, why)
+			return shell.Usage("--faults %s is not possible: %s: remove it from the list", kind, why)
 		}
 	}
 	if len(f.Faults) > 0 && len(kinds) == 0 {

@@ -5,6 +5,7 @@
 //	run.go                            starts the system without faults
 //	survey/survey.go                  sees that POST /charges is an effect of api
 //	survey/list.go                    lists the fault; survey/sites.go adds its calls, and survey/picks.go their tests
+//	survey/scrutiny.go                puts the call first whose result a test looks at
 //	draft.go                          joins the surveys of all templates
 //	since.go                          adds what an earlier list knows, from ../campaign/memory
 //	list.go                           hands this shard's faults to the driver, and saves their results

@@ -75,6 +75,7 @@ func (d *Driver) hasLead() bool {
 }
 
 // forNewCopy returns the first tasks of a new copy. What only a new system can have comes early, so that none is started for it in the end.
+// But two copies take the most urgent tasks.
 func (d *Driver) forNewCopy(terms Terms) []*task {
 	if part := d.nextPart(terms, true); len(part) > 0 {
 		return part
@@ -96,10 +97,13 @@ func (d *Driver) forNewCopy(terms Terms) []*task {
 		special = slices.DeleteFunc(special, func(t *task) bool { return t.entry.Kind == listed.Forgotten })
 	}
 	first := all[0]
+	isWorthIt := first.needsNewSystem() || d.isWorthAStart(waiting, terms)
+	isSecondOfMany := len(d.copies) == 1 && d.o.Copies > 2
+	keepsOrder := len(d.copies) == 0 || (isSecondOfMany && isWorthIt)
 	switch {
-	case d.triesAll() && len(special) > 0 && len(d.copies) > 0:
+	case d.triesAll() && len(special) > 0 && !keepsOrder:
 		first = special[len(special)-1]
-	case !first.needsNewSystem() && !d.isWorthAStart(waiting, terms):
+	case !isWorthIt:
 		return nil
 	}
 	if !first.needsNewSystem() {

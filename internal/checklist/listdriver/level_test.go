@@ -105,3 +105,39 @@ func TestDriver_ASearchTakesOneCopyAndSparesItsTwins(t *testing.T) {
 		t.Errorf("%d findings and %d failed rounds", w.findings, w.failedRounds)
 	}
 }
+
+func TestDriver_AKeptWarningStaysAtItsSite(t *testing.T) {
+	w := newWorld(t, optionsOf(t), []listed.Fault{atSites(0, 3)}, nil)
+	w.traitOf = func(one *try) trait {
+		w.terms.IsLate = one.task.turn().Site == 1
+		return map[int]trait{1: odd}[one.task.turn().Site]
+	}
+	w.finish()
+	later := newWorld(t, w.o, nil, nil)
+	later.Driver = New(w.o, w.Entries())
+	var got []listed.Standing
+	for _, past := range later.finish().Entries()[0].PastsAfter(time.Now()) {
+		got = append(got, past.Standing)
+	}
+	if want := []listed.Standing{listed.Survived, listed.Warned, listed.Survived}; !slices.Equal(got, want) {
+		t.Errorf("the sites have %v, want %v", got, want)
+	}
+}
+
+func TestCopy_GetsOnlyAsManyAttemptsAtOnceAsAreQuick(t *testing.T) {
+	for oneTest, want := range map[time.Duration]int{600 * time.Millisecond: 6, 4 * time.Second: 1} {
+		items := lostReplies(10)
+		for n := range items {
+			items[n].Picks = [][]listed.Pick{{{Test: "total", Nth: 1, InSuite: 1}}}
+		}
+		o := optionsOf(t)
+		o.Copies = 1
+		w := newWorld(t, o, items, nil)
+		w.terms.Timing.OneTest = oneTest
+		w.step()
+		w.step()
+		if got := len(w.running[0].copy.round) - 1; got != want {
+			t.Errorf("with tests of %v, it gets %d, want %d", oneTest, got, want)
+		}
+	}
+}

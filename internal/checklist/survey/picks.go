@@ -19,9 +19,10 @@ const (
 // placed is a pick with the index of its test, and its call.
 type placed struct {
 	listed.Pick
-	test   int
-	inTest int   // counts the occurrences there
-	call   int64 // see [request.Record]
+	test     int
+	inTest   int   // counts the occurrences there
+	call     int64 // see [request.Record]
+	scrutiny scrutiny
 }
 
 // picksOf returns those of each site; nil if the fault meets the whole suite in its order. A power loss does, so that it can lose any kind
@@ -47,28 +48,31 @@ func (l *lister) picksOf(i listed.Fault) (all [][]listed.Pick) {
 	return all
 }
 
-// picksInSuite puts the variants of a site before its other occurrences, and passes over rejected ones. It returns nil if there is neither.
+// picksInSuite puts the variants of a site before its other occurrences, and passes over rejected ones. It returns nil if their order stays.
 func (s *Survey) picksInSuite(i listed.Fault, site *listed.Site) (picks []listed.Pick) {
 	first, variants, all := s.inSuite(i, site)
 	hasRejected := len(all) > 0 && all[len(all)-1].Nth > len(all) && site.IsInCall()
-	if len(variants) == 0 && !hasRejected {
+	isMoved := len(first) > 0 && first[0] != all[0]
+	if len(variants) == 0 && !hasRejected && !isMoved {
 		return nil
 	}
 	return inOrder(first, variants, all)
 }
 
-// inSuite returns the occurrences of a site in the last run of the whole suite: those of its first call, of its variants, and all.
+// inSuite returns the occurrences of a site in the last run of the whole suite: those of the call that is tried first, of its variants, and all.
 func (s *Survey) inSuite(i listed.Fault, site *listed.Site) (first, variants, all []placed) {
 	byRun, _ := s.callsAt(i, *site)
 	for n, one := range byRun[len(byRun)-1] {
 		if nth := n + 1 + one.rejected; n < site.Times {
-			all = append(all, placed{Pick: listed.Pick{Nth: nth, InSuite: nth}, call: one.call})
+			all = append(all, placed{Pick: listed.Pick{Nth: nth, InSuite: nth}, call: one.call, scrutiny: one.scrutiny})
 		}
 	}
 	if len(all) == 0 {
 		return nil, nil, nil
 	}
-	return all[:min(len(all), max(1, site.InCall))], s.variantsAt(i, site, all[0], all), all
+	isSteady := !slices.ContainsFunc(byRun, func(own []served) bool { return len(own) != len(byRun[0]) })
+	rest := all[closestLike(0, all, *site, func(placed) bool { return isSteady }):]
+	return rest[:min(len(rest), max(1, site.InCall))], s.variantsAt(i, site, rest[0], all), all
 }
 
 // variantsAt returns the occurrences of a site in the variants of a first call, and sets [listed.Site.Unlike].
@@ -144,6 +148,7 @@ func (r *Reach) busiestAt(i listed.Fault) [][]listed.Pick {
 // served is an occurrence of a site that has succeeded.
 type served struct {
 	call     int64
+	scrutiny scrutiny
 	rejected int // so many of its run have not before it
 }
 
@@ -164,7 +169,11 @@ func (s *Survey) callsAt(i listed.Fault, site listed.Site) (calls [][]served, re
 			rejected[o.run]++
 		case o.isRejected: // how often a poll is depends on time
 		default:
-			calls[o.run] = append(calls[o.run], served{o.call, rejected[o.run]})
+			one := served{call: o.call, rejected: rejected[o.run]}
+			if u.polls == 0 { // else its number is chance
+				one.scrutiny = o.scrutiny
+			}
+			calls[o.run] = append(calls[o.run], one)
 			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)
 		}
 	}
@@ -176,7 +185,7 @@ func (s *Survey) callsAt(i listed.Fault, site listed.Site) (calls [][]served, re
 	return calls, rejected
 }
 
-// picksAt begins with the first test that reaches a site, or with a new one. It returns nil if none runs alone. r may be nil.
+// picksAt begins with the test that looks most closely at a site, or with a new one. It returns nil if none runs alone. r may be nil.
 func (r *Reach) picksAt(i listed.Fault, site *listed.Site, whole *Survey) []listed.Pick {
 	if r == nil {
 		return nil
@@ -190,6 +199,8 @@ func (r *Reach) picksAt(i listed.Fault, site *listed.Site, whole *Survey) []list
 	if at < 0 {
 		return nil
 	}
+	usual := all[at]
+	at = closestLike(at, all, *site, func(p placed) bool { return r.standsAlone(p.test) && p.IsNew == usual.IsNew })
 	first := slices.Clone(all[at:][:min(len(calls[all[at].test])-all[at].inTest+1, max(1, site.InCall))])
 	for n, p := range all {
 		if r.isNeeded[p.test] {
@@ -258,6 +269,7 @@ func (r *Reach) occurrences(site listed.Site, calls [][]served, rejected []int) 
 			}
 			if nth <= times[n] {
 				p.call = calls[n][nth-1].call
+				p.scrutiny = calls[n][nth-1].scrutiny
 				p.Nth += calls[n][nth-1].rejected
 				p.InSuite += calls[n][nth-1].rejected
 			}

@@ -65,13 +65,13 @@ func TestList_PicksTheTestsThatReachASite(t *testing.T) {
 		isParallel         bool
 	}{
 		"one test":                  {suite: "r o r", alone: "r o r", want: "b1"},
-		"twins come last":           {suite: "o o oor", alone: "o o oor", want: "a1 c1 c2 b1"},
+		"twins come last":           {suite: "o o oor", alone: "o o oor", want: "c2 a1 c1 b1"},
 		"a shared fixture":          {suite: "o r rr or", alone: "or orr oor", want: "a1 c2 b1 c1"},
 		"the next test needs it":    {suite: "o r", alone: "o r!", want: "1"},
 		"a later test may need it":  {suite: "o r r", alone: "o r r!", want: "a1 1"},
 		"only a dependent test":     {suite: "r ro", alone: "r r!", want: "1"},
 		"a fixture hides its order": {suite: "o r rr ro", alone: "or orr or!", want: "a1 2 1"},
-		"parallel tests":            {suite: "o or", alone: "o or", want: "a1 b1", isParallel: true},
+		"parallel tests":            {suite: "o or", alone: "o or", want: "b1 a1", isParallel: true},
 	} {
 		records, runs := checklisttest.SuiteRuns(3, recordsOf(c.suite)...)
 		for n := range records {
@@ -89,7 +89,7 @@ func TestList_PicksTheTestsThatReachASite(t *testing.T) {
 			p := i.Pick(i.Sites[0], nth+1)
 			got = append(got, fmt.Sprint(p.Test, p.Nth))
 		}
-		if strings.Join(got, " ") != c.want || len(i.Sites) != 1 || i.Sites[0].IsSample {
+		if strings.Join(got, " ") != c.want || len(i.Sites) != 1 || i.Sites[0].IsSample || i.Sites[0].InCall != 1 {
 			t.Errorf("%s: %v at %+v, want %s", name, got, i.Sites, c.want)
 		}
 	}

@@ -31,6 +31,7 @@ func NewReach(serviceOf func(node string) string, tests []runfolder.SingleTest, 
 	}
 	r.survey.FollowCalls(runs)
 	err := each(r.survey.Add)
+	r.survey.noteScrutiny()
 	r.compareTests(r.survey.courses())
 	return r, err
 }

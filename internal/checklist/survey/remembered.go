@@ -169,17 +169,21 @@ func (r *Reach) recall(tests map[int]memory.Test, whole *Survey) {
 	for _, n := range slices.Sorted(maps.Keys(tests)) {
 		r.tests[n].RunsAlone = tests[n].RunsAlone
 		r.tests[n].To = int64(tests[n].Took)
+		var calls []string
 		for _, c := range tests[n].Courses {
-			call := int64(request.NoCall)
+			calls = append(calls, names[c.Call])
+		}
+		for at, c := range tests[n].Courses {
+			call, looks := int64(request.NoCall), notRead
 			if c.Call != memory.KeyOf(trap.Background) {
 				unused--
-				call = unused
+				call, looks = unused, whole.scrutinyAt(calls, at)
 				s.calls[call] = names[c.Call]
 				s.words[call] = c.Words
 			}
 			for _, key := range slices.Sorted(maps.Keys(c.Requests)) {
 				if like, isMade := samples[key]; isMade {
-					like.run, like.call = n, call
+					like.run, like.call, like.scrutiny = n, call, looks
 					s.addLike(whole, like.route, like.occurrence, c.Requests[key])
 				}
 			}

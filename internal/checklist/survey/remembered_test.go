@@ -20,12 +20,12 @@ func TestReach_TakesOverWhatOldTestsDo(t *testing.T) {
 	}
 	_, earlier, _ := complete("r o oor", "r o oor", memory.Suite{})
 	for name, c := range map[string]struct{ suite, alone, want string }{
-		"nothing has changed":             {"r o oor", "- - -", "b1 c1 c2"},
+		"nothing has changed":             {"r o oor", "- - -", "c2 b1 c1"},
 		"a new test comes first":          {"r o oor or", "- - - or", "d1* b1 c1 c2"},
 		"a test is gone":                  {"r o", "- -", "b1"},
 		"an old test makes another call":  {"r or oor", "- - -", "all must run"},
 		"also beside a new test":          {"r or oor r", "- - - r", "all must run"},
-		"which shows when all have run":   {"r o oorr", "r o oorr", "c1* b1 c2*"},
+		"which shows when all have run":   {"r o oorr", "r o oorr", "c2* b1 c1*"},
 		"an old test has dropped a write": {"r o or", "- - -", "all must run"},
 	} {
 		source, _, isWhole := complete(c.suite, c.alone, earlier)

@@ -17,6 +17,8 @@ type Span struct{ From, To int64 }
 type occurrence struct {
 	run      int
 	call     int64 // see [request.Record]
+	sent     int64 // likewise
+	scrutiny scrutiny
 	isEmpty  bool
 	isEffect bool
 	// isRejected means that it got an error. It gets no fault, but a trap counts it.
@@ -44,6 +46,7 @@ func (u *usage) matters(o occurrence, a request.Aim) bool {
 func (s *Survey) FollowCalls(runs []Span) {
 	s.runs = runs
 	s.calls = map[int64]string{}
+	s.reads = map[string]bool{}
 	s.words = map[int64][]int{}
 }
 
@@ -55,18 +58,19 @@ func (s *Survey) runAt(when int64) int {
 	return slices.IndexFunc(s.runs, func(run Span) bool { return run.From <= when && when < run.To })
 }
 
-func (s *Survey) noteCall(one route, u *usage, r request.Record) {
+func (s *Survey) noteCall(one route, u *usage, r request.Record, p request.Purpose) {
 	run := s.runAt(r.Sent)
 	if run < 0 {
 		return
 	}
 	if one.from == selector.Clients {
 		s.calls[r.Sent] = r.Name
+		s.reads[r.Name] = !p.MayWrite && !p.Commits
 		s.words[r.Sent] = r.Words
 	}
 	if r.Outcome == request.OK || r.Outcome == request.Error {
 		u.occurrences = append(u.occurrences, occurrence{
-			run: run, call: r.Call, writes: writesOf(r),
+			run: run, call: r.Call, sent: r.Sent, writes: writesOf(r),
 			isEmpty: r.Status == request.Empty, isEffect: r.Change == request.Committed, isRejected: r.Outcome == request.Error,
 		})
 	}
@@ -103,10 +107,11 @@ func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map
 
 // timesInFirst returns how many of some occurrences the first call of a name has had.
 func (s *Survey) timesInFirst(name string, all []occurrence, counts func(occurrence) bool) (n int) {
-	var first int64
+	var first occurrence
 	for _, o := range all {
-		if s.calls[o.call] == name && counts(o) && !o.isRejected && (n == 0 || o.call == first) {
-			first = o.call
+		isOfFirst := n == 0 || (o.call == first.call && o.run == first.run) // see [Reach.Untangle]
+		if s.calls[o.call] == name && counts(o) && !o.isRejected && isOfFirst {
+			first = o
 			n++
 		}
 	}
@@ -142,6 +147,7 @@ func (l *lister) sitesAt(a request.Aim, writes request.Names) (sites []listed.Si
 	if len(sites) == 1 && sites[0].Call == trap.Background { // a job may fall within a call
 		sites[0].Call = ""
 	}
+	l.Survey.sortByScrutiny(sites, u.occurrences, matters)
 	if u.namesNoData { // no test can notice that a pool has hidden the failure of its ping
 		sites[0].Times = 1
 		return sites[:1]

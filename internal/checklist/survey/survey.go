@@ -119,6 +119,7 @@ type Survey struct {
 
 	runs  []Span           // see FollowCalls
 	calls map[int64]string // the names of their calls, by the time at which they were sent
+	reads map[string]bool  // the names of those that change nothing
 	words map[int64][]int  // of those: see [request.Record]
 	kinds map[int64]traits // likewise; nil until they are needed
 }
@@ -153,7 +154,7 @@ func (s *Survey) Add(r request.Record) {
 	p := protocols.Purpose(r.Kind)
 	r.Change = r.ChangeFor(p)
 	u.prepares = p.Prepares
-	s.noteCall(one, u, r)
+	s.noteCall(one, u, r, p)
 	if r.Outcome == request.OK {
 		u.served++
 		s.noteCause(u, r)
@@ -188,7 +189,7 @@ func (s *Survey) noteCause(u *usage, r request.Record) {
 func (s *Survey) sessionOf(connection int) *session {
 	if s.sessions[connection] == nil {
 		if len(s.sessions) >= mostConnections {
-			s.End()
+			clear(s.sessions)
 		}
 		s.sessions[connection] = &session{}
 	}
@@ -295,7 +296,12 @@ func (s *Survey) noteEffect(one route, u *usage, r request.Record, writes []rout
 }
 
 // End says that no request follows.
-func (s *Survey) End() { clear(s.sessions) }
+func (s *Survey) End() {
+	clear(s.sessions)
+	if !s.IsTangled() { // the order of parallel calls says nothing
+		s.noteScrutiny()
+	}
+}
 
 // CameSince reports whether the request of a fault was made since a moment.
 func (s *Survey) CameSince(i listed.Fault, when int64) bool {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/network/request"
 	"whitewater/internal/system"
 )
 
@@ -29,8 +30,13 @@ func NewOrder(sys *system.System, items []listed.Fault) Order {
 func (o Order) Compare(x, y listed.Fault) int {
 	return cmp.Or(
 		cmp.Compare(o.priority(x), o.priority(y)), cmp.Compare(o.depth(x.Service, nil), o.depth(y.Service, nil)), cmp.Compare(x.Service, y.Service),
-		cmp.Compare(y.Aim.Then, x.Aim.Then),
+		cmp.Compare(novelty(y.Aim.Then), novelty(x.Aim.Then)), cmp.Compare(y.Aim.Then, x.Aim.Then),
 	)
+}
+
+// novelty is higher for the actions that reach handlers of their own. A closed connection mostly shows what a lost request or reply has.
+func novelty(a request.Action) int {
+	return slices.Index([]request.Action{request.Refuse, request.Abort, request.Lose}, a)
 }
 
 // priority puts dead connections off if the system promises no time. They then need rounds of their own, which often end their run.

@@ -5,6 +5,7 @@ import (
 
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/checklist/checklisttest"
+	"whitewater/internal/network/request"
 )
 
 func TestOrder_LetsNoFaultMendOrExcuseAnother(t *testing.T) {
@@ -37,7 +38,11 @@ func TestOrder_LetsNoFaultMendOrExcuseAnother(t *testing.T) {
 		}
 	}
 	fixture := listed.Fault{Kind: listed.LostReply, IsAtFixture: true}
-	urgent := []listed.Fault{migration, lost, api, of(listed.Restart, "pay"), db, power, of(listed.Dead, ""), of(listed.Forgotten, ""), fixture}
+	onLink := func(a request.Action) listed.Fault {
+		return listed.Fault{Kind: listed.OnLink, Aim: request.Aim{Then: a}, Sites: []listed.Site{{Times: 1}}}
+	}
+	urgent := []listed.Fault{migration, lost, onLink(request.Abort), onLink(request.Refuse), onLink(request.CutReply), api}
+	urgent = append(urgent, of(listed.Restart, "pay"), db, power, of(listed.Dead, ""), of(listed.Forgotten, ""), fixture)
 	for n, later := range urgent[1:] {
 		if order.Compare(urgent[n], later) >= 0 {
 			t.Errorf("item %d does not come before the next", n)

@@ -104,12 +104,17 @@ func (h *Hunt) notesOfList() (notes []string) {
 		return nil
 	}
 	notes = h.notesOfLimits()
-	var idle []string
+	var idle, ofLinks []string
 	for _, e := range h.Checklist.Entries {
-		if e.Standing == listed.NotApplicable {
+		switch {
+		case e.Standing != listed.NotApplicable:
+		case e.Subject == listed.OfConnections:
+			ofLinks = append(ofLinks, e.Name())
+		default:
 			idle = append(idle, e.Name())
 		}
 	}
+	idle = append(idle, ofLinks...) // those are common
 	if len(idle) > 0 {
 		notes = append(notes, "these faults found nothing to act on, and are not counted: "+firstFew(idle))
 	}

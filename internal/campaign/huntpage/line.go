@@ -209,7 +209,7 @@ func listText(p campaign.Progress) string {
 	}
 	text := fmt.Sprintf("%d of %s tried", p.List.Begun, count(p.List.Faults, "fault"))
 	if p.List.Tried < p.List.Begun {
-		text += fmt.Sprintf(", %d at all sites", p.List.Tried)
+		text += fmt.Sprintf(", %d of them not yet in every call", p.List.Begun-p.List.Tried)
 	}
 	if p.List.Tried < p.List.Faults && p.List.Rest > 0 {
 		text += ", the rest in about " + roughly(p.List.Rest)

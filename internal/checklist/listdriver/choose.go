@@ -75,7 +75,7 @@ func (d *Driver) hasLead() bool {
 }
 
 // forNewCopy returns the first tasks of a new copy. What only a new system can have comes early, so that none is started for it in the end.
-// But two copies take the most urgent tasks.
+// But the first copy takes the most urgent tasks, and so does the second of three or more.
 func (d *Driver) forNewCopy(terms Terms) []*task {
 	if part := d.nextPart(terms, true); len(part) > 0 {
 		return part

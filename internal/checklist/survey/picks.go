@@ -169,11 +169,7 @@ func (s *Survey) callsAt(i listed.Fault, site listed.Site) (calls [][]served, re
 			rejected[o.run]++
 		case o.isRejected: // how often a poll is depends on time
 		default:
-			one := served{call: o.call, rejected: rejected[o.run]}
-			if u.polls == 0 { // else its number is chance
-				one.scrutiny = o.scrutiny
-			}
-			calls[o.run] = append(calls[o.run], one)
+			calls[o.run] = append(calls[o.run], served{o.call, o.scrutiny, rejected[o.run]})
 			hasWork[o.run] = hasWork[o.run] || u.matters(o, i.Aim)
 		}
 	}
@@ -212,7 +208,7 @@ func (r *Reach) picksAt(i listed.Fault, site *listed.Site, whole *Survey) []list
 	isUnseen := func(p placed) bool { return p.call == request.NoCall } // its test has failed alone before it got there
 	if slices.ContainsFunc(all, isUnseen) {
 		if head, others, _ := whole.inSuite(i, site); len(others) > 0 {
-			variants = slices.Concat(variants, head[:1], others)
+			variants = slices.Concat(variants, head, others)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })

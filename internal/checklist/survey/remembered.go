@@ -174,16 +174,19 @@ func (r *Reach) recall(tests map[int]memory.Test, whole *Survey) {
 			calls = append(calls, names[c.Call])
 		}
 		for at, c := range tests[n].Courses {
-			call, looks := int64(request.NoCall), notRead
+			call := int64(request.NoCall)
 			if c.Call != memory.KeyOf(trap.Background) {
 				unused--
-				call, looks = unused, whole.scrutinyAt(calls, at)
+				call = unused
 				s.calls[call] = names[c.Call]
 				s.words[call] = c.Words
 			}
 			for _, key := range slices.Sorted(maps.Keys(c.Requests)) {
 				if like, isMade := samples[key]; isMade {
-					like.run, like.call, like.scrutiny = n, call, looks
+					like.run, like.call, like.scrutiny = n, call, notRead
+					if whole.routes[like.route].isOnlyInCalls() {
+						like.scrutiny = whole.scrutinyAt(calls, at)
+					}
 					s.addLike(whole, like.route, like.occurrence, c.Requests[key])
 				}
 			}

@@ -20,7 +20,7 @@ const (
 	readAround          // so is the one before, which may also have filled a cache
 )
 
-// scrutinyAt takes the names of the calls of a run, and the index of one; -1 stands for the time before the first.
+// scrutinyAt takes the names of the calls of a run, and the index of one.
 func (s *Survey) scrutinyAt(calls []string, at int) scrutiny {
 	isRead := func(n int) bool { return 0 <= n && n < len(calls) && s.reads[calls[n]] }
 	switch {
@@ -32,7 +32,12 @@ func (s *Survey) scrutinyAt(calls []string, at int) scrutiny {
 	return readAfter
 }
 
-// noteScrutiny gives it to each occurrence. Background work has that of a read which follows it.
+// isOnlyInCalls is false for a request that is also background work. It is chance in which call that falls.
+func (u *usage) isOnlyInCalls() bool {
+	return !slices.ContainsFunc(u.occurrences, func(o occurrence) bool { return o.call == request.NoCall })
+}
+
+// noteScrutiny gives each occurrence that of its call.
 func (s *Survey) noteScrutiny() {
 	times, names := make([][]int64, len(s.runs)), make([][]string, len(s.runs))
 	for _, call := range slices.Sorted(maps.Keys(s.calls)) {
@@ -41,13 +46,12 @@ func (s *Survey) noteScrutiny() {
 		names[run] = append(names[run], s.calls[call])
 	}
 	for _, u := range s.routes {
+		if !u.isOnlyInCalls() {
+			continue
+		}
 		for n, o := range u.occurrences {
-			at, isInCall := slices.BinarySearch(times[o.run], o.call)
-			if isInCall {
+			if at, isInCall := slices.BinarySearch(times[o.run], o.call); isInCall {
 				u.occurrences[n].scrutiny = s.scrutinyAt(names[o.run], at)
-			} else if o.call == request.NoCall {
-				next, _ := slices.BinarySearch(times[o.run], o.sent)
-				u.occurrences[n].scrutiny = min(readAfter, s.scrutinyAt(names[o.run], next-1))
 			}
 		}
 	}
@@ -57,7 +61,7 @@ func (s *Survey) noteScrutiny() {
 func (s *Survey) sortByScrutiny(sites []listed.Site, all []occurrence, counts func(occurrence) bool) {
 	byCall := map[string]scrutiny{}
 	for _, level := range []scrutiny{readAfter, readAround} {
-		reaches := func(o occurrence) bool { return counts(o) && o.call != request.NoCall && o.scrutiny >= level }
+		reaches := func(o occurrence) bool { return counts(o) && o.scrutiny >= level }
 		for call := range s.timesByCall(all, reaches) {
 			byCall[call] = level
 		}
@@ -73,7 +77,7 @@ func closestLike(usual int, all []placed, site listed.Site, isPossible func(plac
 	}
 	best := usual
 	for n, p := range all {
-		isAlike := !site.IsInCall() || times[p.call] == times[all[usual].call]
+		isAlike := times[p.call] == times[all[usual].call]
 		if site.Times > 1 && p.scrutiny > all[best].scrutiny && isAlike && isPossible(p) {
 			best = n
 		}

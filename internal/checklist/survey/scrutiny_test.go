@@ -53,3 +53,11 @@ func TestList_PutsTheSiteFirstThatIsReadBack(t *testing.T) {
 		}
 	}
 }
+
+func TestList_KeepsTheOrderOfARequestThatIsAlsoBackgroundWork(t *testing.T) {
+	pass := slices.Insert(recordsOf("o or"), 0, checklisttest.Connection("api", "pay", "POST /charges"))
+	records, runs := checklisttest.SuiteRuns(2, pass...)
+	if i := lostCharge(t, checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs)); len(i.Sites) != 2 || i.Picks != nil {
+		t.Errorf("%+v has %+v", i.Sites, i.Picks)
+	}
+}

@@ -17,7 +17,6 @@ type Span struct{ From, To int64 }
 type occurrence struct {
 	run      int
 	call     int64 // see [request.Record]
-	sent     int64 // likewise
 	scrutiny scrutiny
 	isEmpty  bool
 	isEffect bool
@@ -70,7 +69,7 @@ func (s *Survey) noteCall(one route, u *usage, r request.Record, p request.Purpo
 	}
 	if r.Outcome == request.OK || r.Outcome == request.Error {
 		u.occurrences = append(u.occurrences, occurrence{
-			run: run, call: r.Call, sent: r.Sent, writes: writesOf(r),
+			run: run, call: r.Call, writes: writesOf(r),
 			isEmpty: r.Status == request.Empty, isEffect: r.Change == request.Committed, isRejected: r.Outcome == request.Error,
 		})
 	}

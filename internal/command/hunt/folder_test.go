@@ -73,7 +73,7 @@ func TestOpenFolder_KnowsAHuntByItsFilesAndFlags(t *testing.T) {
 			}
 			writeFiles(t, c.changes)
 			_, err = openIn(t, "true"+c.suite, func(sys *system.System) { sys.Roles[0].Container.User = "derived" })
-			if isRefused := err != nil && strings.Contains(err.Error(), "has another hunt"); isRefused == c.isItsOwn || (c.isItsOwn && err != nil) {
+			if isRefused := err != nil && strings.Contains(err.Error(), "has another checklist"); isRefused == c.isItsOwn || (c.isItsOwn && err != nil) {
 				t.Errorf("the folder opens with %v", err)
 			}
 		})
@@ -104,7 +104,7 @@ func TestOpenFolder_RefusesAChangedFileThatOnlyTheLoaderFinds(t *testing.T) {
 			}
 			writeFiles(t, map[string]string{c.changed: after})
 			_, err = openIn(t, "true", func(*system.System) {})
-			if err == nil || !strings.Contains(err.Error(), "has another hunt") {
+			if err == nil || !strings.Contains(err.Error(), "has another checklist") {
 				t.Errorf("the folder opens with %v", err)
 			}
 		})

@@ -128,6 +128,9 @@ func (d *Driver) stepsOf(tries []*try, timing Timing) (steps []plan.Step) {
 func (c *Copy) take(tasks []*task) []*try {
 	for _, t := range tasks {
 		t.state = running
+		if t.entry.Kind == listed.Series && c.d.o.TestsPerSuite < leastOfSeries { // a test often ends at its first hit
+			t.needsSuite = true
+		}
 		c.tries++
 		one := &try{Fault: t.fault(), task: t, Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
 		pick := t.pick()

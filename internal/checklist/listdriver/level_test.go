@@ -123,21 +123,3 @@ func TestDriver_AKeptWarningStaysAtItsSite(t *testing.T) {
 		t.Errorf("the sites have %v, want %v", got, want)
 	}
 }
-
-func TestCopy_GetsOnlyAsManyAttemptsAtOnceAsAreQuick(t *testing.T) {
-	for oneTest, want := range map[time.Duration]int{600 * time.Millisecond: 6, 4 * time.Second: 1} {
-		items := lostReplies(10)
-		for n := range items {
-			items[n].Picks = [][]listed.Pick{{{Test: "total", Nth: 1, InSuite: 1}}}
-		}
-		o := optionsOf(t)
-		o.Copies = 1
-		w := newWorld(t, o, items, nil)
-		w.terms.Timing.OneTest = oneTest
-		w.step()
-		w.step()
-		if got := len(w.running[0].copy.round) - 1; got != want {
-			t.Errorf("with tests of %v, it gets %d, want %d", oneTest, got, want)
-		}
-	}
-}

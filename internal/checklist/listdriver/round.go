@@ -218,6 +218,10 @@ func (r *round) retryMissed(one *try) {
 	t := one.task
 	o := listed.Result{Standing: listed.Unjudged}
 	switch {
+	case one.Kind == listed.Series && one.Test != "": // the suite may make the request more often
+		t.needsSuite = true
+		t.release()
+		return
 	case t.isOptional(), t.tries > 0 && r.isSiteByChance(one):
 		o = listed.Result{Standing: listed.NotApplicable, Text: "the system gave it no chance"}
 	case t.isLastTry() && r.isShadowed(one):

@@ -1,0 +1,48 @@
+package listdriver
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"whitewater/internal/campaign/listed"
+)
+
+func TestCopy_GetsOnlyAsManyAttemptsAtOnceAsAreQuick(t *testing.T) {
+	for oneTest, want := range map[time.Duration]int{600 * time.Millisecond: 6, 4 * time.Second: 1} {
+		items := lostReplies(10)
+		for n := range items {
+			items[n].Picks = [][]listed.Pick{{{Test: "total", Nth: 1, InSuite: 1}}}
+		}
+		o := optionsOf(t)
+		o.Copies = 1
+		w := newWorld(t, o, items, nil)
+		w.terms.Timing.OneTest = oneTest
+		w.step()
+		w.step()
+		if got := len(w.running[0].copy.round) - 1; got != want {
+			t.Errorf("with tests of %v, it gets %d, want %d", oneTest, got, want)
+		}
+	}
+}
+
+func TestCopy_ASeriesMeetsTheSuiteIfOneTestIsTooSlow(t *testing.T) {
+	for testsPerSuite, want := range map[int][]string{2: {""}, 50: {"total", ""}} {
+		series := lostAt(0)
+		series.Kind, series.IsOptional = listed.Series, true
+		series.Aim.Times = 32
+		series.Picks = [][]listed.Pick{{{Test: "total", Nth: 1, InSuite: 1}}}
+		o := optionsOf(t)
+		o.TestsPerSuite = testsPerSuite
+		w := newWorld(t, o, []listed.Fault{series}, nil)
+		w.traitOf = func(one *try) trait { return map[string]trait{"total": missed}[one.Test] }
+		w.finish().want(listed.Survived)
+		var got []string
+		for _, one := range w.made {
+			got = append(got, one.Test)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("with %d tests, it meets %q, want %q", testsPerSuite, got, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package memory
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/network/request/trap"
 )
 
 // Format is that of a [Memory] which this harness writes.
@@ -52,7 +54,8 @@ func keyOfSite(f listed.Fault, site int) Key {
 	if !f.IsAttempt() || f.Kind == listed.FollowUp {
 		return KeyOf()
 	}
-	return KeyOf(f.Sites[site].Request, f.Sites[site].Call)
+	s := f.Sites[site]
+	return KeyOf(s.Request, cmp.Or(s.Call, trap.Background), s.IsSample) // background work is named only beside a call, which is chance
 }
 
 // New returns a memory without any list.

@@ -200,6 +200,20 @@ func TestRefusal_DeadlockIsUsualOnlyWithALock(t *testing.T) {
 	}
 }
 
+func TestRefusal_IsKnownForARareRequestOfAnOldConnection(t *testing.T) {
+	w := loggedIn()
+	for _, text := range append(slices.Repeat([]string{"select * from usual"}, 300), "select * from rare", "select * from rarer") {
+		w.Send(caller, query(text))
+		w.Send(callee, ready("I"))
+	}
+	records := w.Records()
+	for _, r := range records[len(records)-2:] {
+		if !slices.Contains(r.Allows, request.Refuse) {
+			t.Errorf("%s allows %v", r.Name, r.Allows)
+		}
+	}
+}
+
 func TestRefusal_AbortsOnlyAWholeBatchInOneSegment(t *testing.T) {
 	update := extended("update t")
 	for name, segments := range map[string][]string{

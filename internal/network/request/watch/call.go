@@ -217,7 +217,7 @@ func (one *call) offer() {
 	c := one.on
 	one.lastMoment = len(c.watcher.moments)
 	c.watcher.moments = append(c.watcher.moments, one.moment())
-	if !one.begun && c.usage.isSampled() {
+	if !one.begun && c.usage.sample.hasLast {
 		c.watcher.sampled = append(c.watcher.sampled, one)
 	}
 }

@@ -28,6 +28,7 @@ type Idle struct {
 type usage struct {
 	last           *call // nil before the first request
 	requests       int
+	sample         sample
 	lastData       int64 // when a side last sent some
 	holdsLocks     bool  // see [request.Protocol]; that stays true under TLS
 	inTransaction  bool  // before the last request
@@ -40,18 +41,13 @@ func (u *usage) note(one *call) {
 	before := u.last
 	u.last = one
 	u.requests++
+	u.sample.note(one.Name, u.requests)
 	if before == nil {
 		return
 	}
 	u.inTransaction = u.holdsLocks && one.on.leavesTransactionOpen(before)
 	isPending := one.on.open[before] && before.requestEnd != one.requestEnd // a batch in one segment may be that of a caller that blocks
 	u.overlaps = u.overlaps || (isPending && time.Duration(one.Sent-before.Sent) < request.ShortestTimeout)
-}
-
-// isSampled reports whether the last request is one of those for which the possible errors are looked up. That takes too long for all.
-func (u *usage) isSampled() bool {
-	const first, every = 200, 31
-	return u.requests <= first || u.requests%every == 0
 }
 
 // idleFor returns 0 if the connection is at work.

@@ -53,7 +53,7 @@ type Watcher struct {
 	serving  serving
 	byAge    list.List
 	moments  []request.Moment // of the last segment
-	sampled  []*call          // likewise: see usage.isSampled
+	sampled  []*call          // likewise: see [sample]
 	cuttable []*call          // likewise: those whose replies can be cut in it
 	opened   int
 	pending  int

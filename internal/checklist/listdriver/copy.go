@@ -128,7 +128,7 @@ func (d *Driver) stepsOf(tries []*try, timing Timing) (steps []plan.Step) {
 func (c *Copy) take(tasks []*task) []*try {
 	for _, t := range tasks {
 		t.state = running
-		if t.entry.Kind == listed.Series && c.d.o.TestsPerSuite < leastOfSeries { // a test often ends at its first hit
+		if t.entry.Kind == listed.Series && c.d.isSoonerInSuite(t.entry.Fault) {
 			t.needsSuite = true
 		}
 		c.tries++
@@ -144,6 +144,12 @@ func (c *Copy) take(tasks []*task) []*try {
 	}
 	c.isOfPart = tasks[0].part > 0
 	return c.round[len(c.round)-len(tasks):]
+}
+
+// isSoonerInSuite reports whether a short suite makes the request of a series more often than a test that ends at its first hit.
+func (d *Driver) isSoonerInSuite(series listed.Fault) bool {
+	isShort := d.o.TestsPerSuite < leastOfSeries
+	return isShort && series.PerPass > d.o.TestsPerSuite
 }
 
 // takeSeveral is take, but goes on with further tasks while all are quick, up to quickTime.

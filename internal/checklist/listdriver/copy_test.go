@@ -27,13 +27,15 @@ func TestCopy_GetsOnlyAsManyAttemptsAtOnceAsAreQuick(t *testing.T) {
 }
 
 func TestCopy_ASeriesMeetsTheSuiteIfOneTestIsTooSlow(t *testing.T) {
-	for testsPerSuite, want := range map[int][]string{2: {""}, 50: {"total", ""}} {
+	type suite struct{ tests, requests int }
+	for s, want := range map[suite][]string{{2, 20}: {""}, {2, 1}: {"total", ""}, {50, 500}: {"total", ""}} {
 		series := lostAt(0)
+		series.PerPass = s.requests
 		series.Kind, series.IsOptional = listed.Series, true
 		series.Aim.Times = 32
 		series.Picks = [][]listed.Pick{{{Test: "total", Nth: 1, InSuite: 1}}}
 		o := optionsOf(t)
-		o.TestsPerSuite = testsPerSuite
+		o.TestsPerSuite = s.tests
 		w := newWorld(t, o, []listed.Fault{series}, nil)
 		w.traitOf = func(one *try) trait { return map[string]trait{"total": missed}[one.Test] }
 		w.finish().want(listed.Survived)
@@ -42,7 +44,7 @@ func TestCopy_ASeriesMeetsTheSuiteIfOneTestIsTooSlow(t *testing.T) {
 			got = append(got, one.Test)
 		}
 		if !slices.Equal(got, want) {
-			t.Errorf("with %d tests, it meets %q, want %q", testsPerSuite, got, want)
+			t.Errorf("with %+v, it meets %q, want %q", s, got, want)
 		}
 	}
 }

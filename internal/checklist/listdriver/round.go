@@ -218,7 +218,7 @@ func (r *round) retryMissed(one *try) {
 	t := one.task
 	o := listed.Result{Standing: listed.Unjudged}
 	switch {
-	case one.Kind == listed.Series && one.Test != "": // the suite may make the request more often
+	case one.Kind == listed.Series && one.Test != "" && t.wrong == nil: // the suite may make the request more often
 		t.needsSuite = true
 		t.release()
 		return

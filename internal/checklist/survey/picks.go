@@ -208,7 +208,7 @@ func (r *Reach) picksAt(i listed.Fault, site *listed.Site, whole *Survey) []list
 	isUnseen := func(p placed) bool { return p.call == request.NoCall } // its test has failed alone before it got there
 	if slices.ContainsFunc(all, isUnseen) {
 		if head, others, _ := whole.inSuite(i, site); len(others) > 0 {
-			variants = slices.Concat(variants, head, others)
+			variants = slices.Concat(variants, head[:min(len(head), MostInCall)], others)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b placed) int { return cmp.Compare(r.rank(a, shared), r.rank(b, shared)) })

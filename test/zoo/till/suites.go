@@ -22,19 +22,20 @@ func suites() map[string][]test {
 	chargedOnce := pay.hasOneCharge("/charges/")
 	buy := func(route string) test { return steps(shop.post(route), chargedOnce) }
 	job := func(route string) test { return steps(shop.post(route), shop.awaitJob, chargedOnce) }
-	unchecked := shop.post("/tickets")
+	// The login looks like a check, so a checklist begins with such a test.
+	unchecked := func(route string) test { return steps(shop.post(route), shop.logIn) }
 	alwaysFails := lookElsewhere(chargedOnce)
 	shared := newID()
 	withSharedID := func(run test) test { return func(string) error { return run(shared) } }
 	return map[string][]test{
-		"long":                   {shop.post("/renewals"), buy("/orders"), buy("/renewals"), dawdle},
+		"long":                   {unchecked("/renewals"), buy("/orders"), buy("/renewals"), dawdle},
 		"long-and-sound":         {buy("/orders"), withSharedID(shop.post("/gifts")), withSharedID(chargedOnce), dawdle},
 		"long-with-a-pair":       {withSharedID(shop.post("/renewals")), withSharedID(chargedOnce), dawdle},
 		"long-with-a-fixed-name": append(slices.Repeat([]test{buy("/orders")}, 9), shop.borrowSeat, dawdle),
 		"one-route-retries":      {buy("/orders"), buy("/gifts"), buy("/renewals"), buy("/fees")},
 		"renewal":                {steps(byName("api:8080").post("/renewals"), byName("pay:5000").hasOneCharge("/charges/"))},
 		"upload":                 {byName("api:8080").upload},
-		"one-test-counts":        {unchecked, unchecked, buy("/tickets"), unchecked},
+		"one-test-counts":        {unchecked("/tickets"), unchecked("/tickets"), buy("/tickets"), unchecked("/tickets")},
 		"count-through-service":  {steps(shop.post("/tickets"), shop.hasOneCharge("/statements/"))},
 		"read-behind-login":      {steps(shop.logIn, shop.post("/orders"), shop.logIn, shop.hasOneCharge("/invoices/"))},
 		"lost-upload":            {shop.upload},

@@ -42,6 +42,20 @@ func TestParser_NamesAnOperationAtItsLastSegment(t *testing.T) {
 	}
 }
 
+func TestParser_KnowsTheErrorsOfARareOperationOnAnOldConnection(t *testing.T) {
+	w := parsertest.NewNetwork().Dial()
+	refund := strings.Replace(charge, "Charge", "Refund", 1)
+	for _, body := range append(slices.Repeat([]string{charge}, 300), refund) {
+		w.Send(parsertest.Caller, head(sized)+body)
+		w.Send(parsertest.Callee, ok)
+	}
+	records := w.Records()
+	first, last := records[0], records[len(records)-1]
+	if len(first.Allows) == 0 || !slices.Equal(last.Allows, first.Allows) {
+		t.Errorf("%s allows %v, and %s allows %v", first.Name, first.Allows, last.Name, last.Allows)
+	}
+}
+
 func TestParser_RecordsARequestWithoutItsBody(t *testing.T) {
 	for _, header := range []string{sized, "Content-Length: 2", "Transfer-Encoding: chunked", sized + "\r\nContent-Type: image/png"} {
 		w := parsertest.NewNetwork().Dial()

@@ -202,6 +202,9 @@ func (one *call) Rename(name string) {
 	one.step.Name = one.Name
 	one.step.Purpose = one.on.purposeOf(one.Kind)
 	w := one.on.watcher
+	if len(one.Allows) == 0 && one.on.usage.sample.takesName(one.Name) {
+		w.sampled = append(w.sampled, one)
+	}
 	m := one.moment()
 	first := slices.IndexFunc(w.moments, func(other request.Moment) bool { return other.Answerer == m.Answerer })
 	if first >= 0 {
@@ -259,6 +262,7 @@ func (one *call) refusal(action request.Action) request.Refusal {
 
 // noteErrors notes with which errors any real server could answer the request now.
 func (one *call) noteErrors() {
+	one.Allows = nil
 	for _, action := range request.Errors() {
 		if one.refusal(action).IsUsual() {
 			one.Allows = append(one.Allows, action)

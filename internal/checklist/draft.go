@@ -113,6 +113,7 @@ func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Command
 	}
 	if source.Reach != nil {
 		source.Reach.Untangle(source.Survey)
+		source.Survey.NoteCauses(l.suite.Calls)
 		selection.Tests = source.Reach.Tests()
 		l.stored.OneTest = source.Reach.TestTime()
 		l.stored.Tests = l.suite.Names()

@@ -98,7 +98,7 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 	s := trial.Spec{IsOneOfMany: !l.isBrief && !l.c.First}
 	s.Stepwise = true
 	s.NextRound = func(folder *runfolder.Folder) *plan.Plan { return r.nextSteps(ctx, folder) }
-	if r.copy == nil && l.o.IsShort { // a whole list learns all anew
+	if r.copy == nil && !l.learnsAllTests() {
 		s.Remembered = l.earlier().Suite.Names()
 	}
 	if r.copy != nil {

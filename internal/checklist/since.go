@@ -35,6 +35,12 @@ func (l *List) earlierFollowUps() []listed.Fault {
 	})
 }
 
+// learnsAllTests reports whether the survey also runs those tests alone that an earlier list knows. One of them may send other values now,
+// so a whole list does, or its last shard.
+func (l *List) learnsAllTests() bool {
+	return !l.o.IsShort && l.c.Folder.Manifest.IsLastShard()
+}
+
 // share returns a function that reports whether a fault belongs to this shard. An earlier list knows their costs.
 func (l *List) share() func(listed.Fault) bool {
 	m := l.c.Folder.Manifest

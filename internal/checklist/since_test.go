@@ -185,6 +185,32 @@ func TestSince_ShardsDivideTheCostAndTheirMergeRemembersAll(t *testing.T) {
 	}
 }
 
+func TestSince_OnlyTheLastShardPaysForLearningTheTests(t *testing.T) {
+	night := world{}.onDay(t, 1)
+	m := night.Memory()
+	m.Suite.Tests = []memory.Test{{Name: "slow", Took: time.Hour}}
+	if err := night.SaveMemory(m); err != nil {
+		t.Fatal(err)
+	}
+	first, last := listFolder(t, 1, 2), listFolder(t, 2, 2)
+	w := world{since: night, says: map[string]string{}}
+	w.call(t, first)
+	w.call(t, last)
+	wantList(t, last, check.Pass, listed.Survived)
+	learned := last.Memory()
+	learned.Suite.Tests = []memory.Test{{Name: "learned"}}
+	if err := last.SaveMemory(learned); err != nil {
+		t.Fatal(err)
+	}
+	for _, shards := range [][]*huntfolder.Folder{{first, last}, {last, first}} {
+		all := merged(t, t.TempDir(), shards...)
+		wantList(t, all, check.Pass, listed.Failed)
+		if names := all.Memory().Suite.Names(); !slices.Equal(names, []string{"learned"}) {
+			t.Errorf("the merge remembers the tests %q", names)
+		}
+	}
+}
+
 func TestSince_ItsFileNamesNoRequestAndAForeignOneIsRefused(t *testing.T) {
 	path := filepath.Join(world{}.onDay(t, 1).Dir, "since.json")
 	text, err := os.ReadFile(path)

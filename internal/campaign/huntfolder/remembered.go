@@ -69,8 +69,13 @@ func (f *Folder) joinMemories(shards []*Folder) error {
 		if err != nil {
 			return err
 		}
-		if m := shard.Memory(); m != nil && list != nil {
-			all.Join(m, list.Entries, isJoined)
+		m := shard.Memory()
+		if m == nil || list == nil {
+			continue
+		}
+		all.Join(m, list.Entries, isJoined)
+		if len(all.Suite.Calls) == 0 || shard.Manifest.IsLastShard() { // that has run each test alone
+			all.Suite = m.Suite
 		}
 	}
 	if len(all.Faults) == 0 {

@@ -70,6 +70,9 @@ func some(names []string) string {
 // identified reports whether the manifest says which programs have run. One of format 1 does not.
 func (m Manifest) identified() bool { return len(m.Files) > 0 }
 
+// IsLastShard is also true if there are no shards.
+func (m Manifest) IsLastShard() bool { return m.Shard == m.Shards }
+
 // Vouches reports whether a run was made with the programs that the manifest names.
 func (m Manifest) Vouches(r Run) bool { return r.Identified || !m.identified() }
 

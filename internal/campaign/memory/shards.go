@@ -9,12 +9,16 @@ import (
 )
 
 // Divide gives each remembered fault to one of some shards, from 1, so that all get about the same work. It depends on nothing but the
-// memory, so all shards agree.
+// memory, so all shards agree. The last one gets less, because it runs each test alone.
 func (m *Memory) Divide(shards int) map[Key]int {
+	const copies = 3 // so many try faults at a time, but only one runs those tests
 	keys := slices.SortedFunc(maps.Keys(m.Faults), func(a, b Key) int {
 		return cmp.Or(cmp.Compare(m.Faults[b].Seconds, m.Faults[a].Seconds), cmp.Compare(a, b))
 	})
 	shardOf, work := map[Key]int{}, make([]float64, shards)
+	for _, t := range m.Suite.Tests {
+		work[shards-1] += copies * t.Took.Seconds()
+	}
 	for _, key := range keys {
 		least := slices.Index(work, slices.Min(work))
 		work[least] += m.Faults[key].Seconds
@@ -38,8 +42,5 @@ func (m *Memory) Join(shard *Memory, own []listed.Result, isJoined map[Key]bool)
 			m.Faults[key] = f
 		}
 		isJoined[key] = r.Standing != listed.Untried || isJoined[key]
-	}
-	if len(m.Suite.Calls) == 0 {
-		m.Suite = shard.Suite
 	}
 }

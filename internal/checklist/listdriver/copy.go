@@ -14,6 +14,7 @@ import (
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
+	"whitewater/internal/trial"
 )
 
 // mostSteps retires a copy, because each verdict reads its whole record.
@@ -68,6 +69,7 @@ type try struct {
 	judged *attempt.Judged // nil: it is no attempt, or has not ended
 	// isHandedOn means that its round no longer decides its result, because it has had a wrong result.
 	isHandedOn bool
+	known      *trial.Symptom // that result, if the user knows it and the round has not ended
 }
 
 // canCheckRounds reports whether a checkpoint can make all checks, as far as the system's file shows.
@@ -254,6 +256,7 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 		c.isRetiring = true
 		return nil, nil
 	}
+	r.concludeKnown()
 	r.survive()
 	c.addFollowUps(look)
 	c.round = nil
@@ -298,13 +301,29 @@ func (c *Copy) readAttempts(look Look) {
 		}
 		one.judged = &look.Attempts[at]
 		t.note(*one.judged)
-		if c.d.hasFailed(one) && !c.isAlone {
+		switch {
+		case c.d.hasFailed(one) && !c.isAlone:
 			c.handOn(one, look.Faults)
+		case one.mayHaveLeftItsCall():
+			one.isHandedOn = true
+			t.retry(listed.Result{})
 		}
 	}
 }
 
+// mayHaveLeftItsCall reports whether a test has failed, and a repeat or a control has then waited in vain for the request in its call.
+// The next try names no call: see [Copy.take].
+func (one *try) mayHaveLeftItsCall() bool {
+	t := one.task
+	hasMissed := func(run attempt.Run) bool {
+		return !run.Hit && (run.Role == attempt.Faulty || run.Role == attempt.Stalled)
+	}
+	isFirstTry := t.isOpen() && t.tries == 0 && t.part == 0
+	return isFirstTry && t.pick().IsOnly && one.Site.IsInCall() && one.isOdd() && slices.ContainsFunc(one.judged.Runs, hasMissed)
+}
+
 // handOn takes an attempt with a wrong result. It waits if an earlier one of its fault has one, so that each list confirms the same.
+// One that the user knows only waits for the checks of its round.
 func (c *Copy) handOn(one *try, faults []check.Fault) {
 	t := one.task
 	one.isHandedOn = true
@@ -312,8 +331,15 @@ func (c *Copy) handOn(one *try, faults []check.Fault) {
 		t.release()
 		return
 	}
-	c.d.suspectWrong(one, faults)
-	c.hadNewBug = c.hadNewBug || t.wrong == nil || !c.d.o.IsKnown(*t.wrong) // nil: it has joined a finding
+	symptom := c.d.symptomOf(one, faults)
+	isKnown := c.d.o.IsKnown(symptom)
+	c.hadNewBug = c.hadNewBug || !isKnown
+	if isKnown && t.part == 0 {
+		one.known = &symptom
+		t.dropRepeats()
+		return
+	}
+	c.d.suspectWrong(t, symptom)
 }
 
 func (d *Driver) hasFailed(one *try) bool {
@@ -334,7 +360,7 @@ func (t *task) note(a attempt.Judged) {
 func (c *Copy) Abandon() {
 	c.leave()
 	for _, one := range c.round {
-		if !one.isHandedOn {
+		if !one.isHandedOn || one.known != nil {
 			one.task.release()
 		}
 	}

@@ -58,7 +58,7 @@ func TestDriver_JudgesOneFaultAmongOthers(t *testing.T) {
 	}{
 		"a wrong result is confirmed once": {is: wrong, want: listed.Failed, made: 2, findings: 1},
 		"one that does not recur":          {is: wrong, isOnce: true, want: listed.Warned, made: 3},
-		"one that is known":                {is: wrong, isKnown: true, want: listed.Known, made: 2},
+		"one that is known":                {is: wrong, isKnown: true, want: listed.Known, made: 1},
 		"damage is halved":                 {is: damages, want: listed.Failed, made: 5, findings: 1},
 		"known damage":                     {is: damages, isKnown: true, want: listed.Known, made: 5},
 		"an odd failure":                   {is: odd, want: listed.Warned, made: 1},
@@ -83,6 +83,46 @@ func TestDriver_JudgesOneFaultAmongOthers(t *testing.T) {
 				t.Errorf("made %d times, with %d findings and %d failed rounds", w.timesMade(culprit), w.findings, w.failedRounds)
 			}
 		})
+	}
+}
+
+func TestDriver_AKnownWrongResultHidesNoDamage(t *testing.T) {
+	o := optionsOf(t)
+	o.IsKnown = func(s trial.Symptom) bool { return s.Check != "books" }
+	for _, at := range []int{0, 19} {
+		culprit := lostAt(at).Name()
+		newWorld(t, o, lostReplies(20), map[string]trait{culprit: harms}).finish().want(listed.Failed, culprit)
+	}
+}
+
+func TestDriver_AKnownWrongResultNeedsItsCheckpoint(t *testing.T) {
+	o := optionsOf(t)
+	o.Copies = 1
+	o.IsKnown = func(trial.Symptom) bool { return true }
+	w := newWorld(t, o, lostReplies(3), map[string]trait{lostAt(0).Name(): wrong})
+	for len(w.made) < 2 && w.step() {
+	}
+	w.running[0].copy.Abandon()
+	w.must(w.running[0].Discard())
+	w.running = nil
+	if e := w.Entries()[0]; e.Standing != listed.Untried {
+		t.Errorf("without its checks, it is %q", e.Standing)
+	}
+	w.finish().want(listed.Known, lostAt(0).Name())
+}
+
+func TestDriver_AimsAtAJobOutsideTheCallThatItHasLeft(t *testing.T) {
+	for isOnly, want := range map[bool]listed.Standing{true: listed.Failed, false: listed.Warned} {
+		i := lostAt(0)
+		i.Picks = [][]listed.Pick{{{Test: "flush", Nth: 1, InSuite: 1, IsOnly: isOnly}}}
+		w := newWorld(t, optionsOf(t), []listed.Fault{i}, nil)
+		w.traitOf = func(one *try) trait {
+			if one.Site.Call != "" {
+				return strays
+			}
+			return wrong
+		}
+		w.finish().want(want, i.Name())
 	}
 }
 

@@ -77,12 +77,31 @@ func (d *Driver) causeRepeatedBy(warned *entry) string {
 	return ""
 }
 
-// suspectWrong takes an attempt that has failed. It needs a new system, unless another fault has confirmed the same failure.
-func (d *Driver) suspectWrong(one *try, faults []check.Fault) {
-	t := one.task
+// symptomOf returns that of an attempt that has failed.
+func (d *Driver) symptomOf(one *try, faults []check.Fault) trial.Symptom {
 	own := slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool { return !one.IsBehind(f) })
-	symptom := trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own)
-	symptom = tracedTo(one, symptom)
+	return tracedTo(one, trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own))
+}
+
+// concludeKnown settles the wrong results that the user knows, if the checks of their round have passed. They accuse nobody, so they need
+// no new system. Otherwise one shows whether their faults have done more harm.
+func (r *round) concludeKnown() {
+	for _, one := range r.round {
+		switch t, s := one.task, one.known; {
+		case s == nil:
+		case !t.isOpen():
+			t.release()
+		case r.checks.Verdict == check.Pass:
+			t.settle(listed.Result{Standing: listed.Known, Text: s.Summary, Sightings: s.Sightings})
+		default:
+			r.d.suspectWrong(t, *s)
+		}
+		one.known = nil
+	}
+}
+
+// suspectWrong takes a task whose attempt has failed. It needs a new system, unless another fault has confirmed the same failure.
+func (d *Driver) suspectWrong(t *task, symptom trial.Symptom) {
 	isAwaited := t.wrong != nil
 	t.release()
 	t.wrong = &symptom

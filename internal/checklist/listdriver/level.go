@@ -65,7 +65,7 @@ func (d *Driver) waiting(terms Terms, c *Copy) (all []*task) {
 	}
 	isTaken, isRisky := d.riskyPlaces(c)
 	for t := range d.openTasks() {
-		if t.isFree() && !isTaken[t.entry.Place] && !slices.ContainsFunc(t.entry.tasks, (*task).holdsBack) {
+		if t.isFree() && !isTaken[t.entry.Place] && !t.isHeldBack() {
 			all = append(all, t)
 		}
 	}

@@ -128,6 +128,7 @@ func (c *Copy) End(run Ended, look Look, timing Timing) error {
 }
 
 func (r *round) conclude() error {
+	r.concludeKnown()
 	r.soften()
 	isInDoubt := runfolder.KindOfUnknown(r.checks) == runfolder.InDoubt
 	isDoubtOfSystem := isInDoubt && !r.checks.Starved && !judge.NeedsLongerWatch(r.checks)

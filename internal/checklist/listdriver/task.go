@@ -325,9 +325,15 @@ func (t *task) dropRepeats() {
 	})
 }
 
-// holdsBack reports whether the other tasks of its fault wait for this one. In a fixed order, each list shows a bug at the same occurrence.
-func (t *task) holdsBack() bool {
-	return t.isOpen() && (t.wrong != nil || t.state == running)
+// holdsBack reports whether another task of its fault waits for this one. In a fixed order, each list shows a bug at the same occurrence.
+// Only the repeats of different sites run side by side, because a list would end with them on one copy.
+func (t *task) holdsBack(other *task) bool {
+	areSideBySide := t.isRepeat && other.isRepeat && t.Site != other.Site
+	return t.isOpen() && (t.wrong != nil || (t.state == running && !areSideBySide))
+}
+
+func (t *task) isHeldBack() bool {
+	return slices.ContainsFunc(t.entry.tasks, func(other *task) bool { return other.holdsBack(t) })
 }
 
 // endSteps says that its copy has carried out the steps of the task. One that is settled by now stays out of the round.

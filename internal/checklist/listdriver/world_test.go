@@ -32,6 +32,8 @@ const (
 	undecided trait = "undecided"
 	odd       trait = "odd"
 	wrong     trait = "wrong"
+	harms     trait = "harms"      // it is wrong, and damages
+	strays    trait = "strays"     // it is odd, because its control has missed
 	damages   trait = "damages"    // each later checkpoint fails
 	warns     trait = "warns"      // at the time of the fault
 	warnsLate trait = "warns late" // without a time
@@ -181,7 +183,7 @@ func (r *run) strike(st plan.Step, one *try) {
 	}
 	now := int64(len(r.look.Faults))
 	switch is {
-	case damages:
+	case damages, harms:
 		r.found = append(r.found, check.Finding{Check: "books", Verdict: check.Fail, Summary: "they differ"})
 	case warns:
 		r.found = append(r.found, check.Finding{Check: "exit", Verdict: check.Pass, When: now})
@@ -196,13 +198,15 @@ func (r *run) strike(st plan.Step, one *try) {
 
 func (r *run) attempt(one *try, is trait, now int64) {
 	outcomes := map[trait]attempt.Outcome{missed: attempt.Missed, undecided: attempt.Undecided, odd: attempt.Odd, wrong: attempt.Wrong}
+	outcomes[harms], outcomes[strays] = attempt.Wrong, attempt.Odd
 	a := attempt.Judged{Record: attempt.Record{Step: one.Step, From: now, To: now}}
 	a.Outcome = cmp.Or(outcomes[is], attempt.Unnoticed)
 	a.Failures = []suite.Failure{{Test: "total", Assertion: "2 == 1"}}
 	a.Run.TimedOut = is == timedOut
 	a.Run.Evidence = attempt.Evidence{Call: one.Site.Call, IsWrite: true, IsMasked: is == masked}
+	a.Runs = []attempt.Run{{Role: attempt.Stalled, Hit: is != strays}}
 	r.look.Attempts = append(r.look.Attempts, a)
-	if is == wrong {
+	if a.Outcome == attempt.Wrong {
 		f := judge.FindingOf(a)
 		f.Verdict = check.Fail
 		f.When = now

@@ -42,25 +42,44 @@ func (s *Survey) Calls() map[memory.Key]memory.Call {
 			all[memory.KeyOf(name)] = c
 		}
 	}
+	s.NoteCauses(all)
+	return all
+}
+
+// NoteCauses gives some calls the requests that they cause. After [Reach.Untangle], it replaces what parallel tests have shown by chance.
+// Background work stays that.
+func (s *Survey) NoteCauses(all map[memory.Key]memory.Call) {
+	for key, c := range all {
+		if key != memory.KeyOf(trap.Background) {
+			clear(c.Causes)
+		}
+	}
 	for one, u := range s.routes {
 		if !u.prepares {
 			s.addCauses(all, one, u)
 		}
 	}
-	return all
 }
 
 // addCauses demands no request of a call that is also background work, and only effects of that work. Others may come from a timer.
 func (s *Survey) addCauses(all map[memory.Key]memory.Call, one route, u *usage) {
-	inCall, most := map[int64]int{}, map[string][]int{trap.Background: make([]int, len(s.runs))} // a job can fall within any call
+	type callInRun struct {
+		call int64
+		run  int
+	}
+	inCall, most := map[callInRun]int{}, map[string][]int{trap.Background: make([]int, len(s.runs))} // a job can fall within any call
+	jobs := all[memory.KeyOf(trap.Background)].Causes
+	isJob := jobs[one.key()][0] > 0
 	for _, o := range u.occurrences {
 		name := s.nameOf(o.call)
 		if most[name] == nil {
 			most[name] = make([]int, len(s.runs))
 		}
-		inCall[o.call]++
+		at := callInRun{o.call, o.run}
+		inCall[at]++
+		isJob = isJob || o.call == request.NoCall
 		if o.call != request.NoCall || u.matters(o, request.Aim{}) {
-			most[name][o.run] = max(most[name][o.run], min(inCall[o.call], MostInCall))
+			most[name][o.run] = max(most[name][o.run], min(inCall[at], MostInCall))
 		}
 	}
 	for name, each := range most {
@@ -68,7 +87,7 @@ func (s *Survey) addCauses(all map[memory.Key]memory.Call, one route, u *usage) 
 		switch {
 		case name == trap.Background && u.effects > 0:
 			times = memory.Range{min(times[0], 1), MostInCall}
-		case name == trap.Background, inCall[request.NoCall] > 0:
+		case name == trap.Background, isJob:
 			times = memory.Range{0, MostInCall}
 		}
 		if c, isUsual := all[memory.KeyOf(name)]; isUsual {

@@ -301,25 +301,10 @@ func (c *Copy) readAttempts(look Look) {
 		}
 		one.judged = &look.Attempts[at]
 		t.note(*one.judged)
-		switch {
-		case c.d.hasFailed(one) && !c.isAlone:
+		if c.d.hasFailed(one) && !c.isAlone {
 			c.handOn(one, look.Faults)
-		case one.mayHaveLeftItsCall():
-			one.isHandedOn = true
-			t.retry(listed.Result{})
 		}
 	}
-}
-
-// mayHaveLeftItsCall reports whether a test has failed, and a repeat or a control has then waited in vain for the request in its call.
-// The next try names no call: see [Copy.take].
-func (one *try) mayHaveLeftItsCall() bool {
-	t := one.task
-	hasMissed := func(run attempt.Run) bool {
-		return !run.Hit && (run.Role == attempt.Faulty || run.Role == attempt.Stalled)
-	}
-	isFirstTry := t.isOpen() && t.tries == 0 && t.part == 0
-	return isFirstTry && t.pick().IsOnly && one.Site.IsInCall() && one.isOdd() && slices.ContainsFunc(one.judged.Runs, hasMissed)
 }
 
 // handOn takes an attempt with a wrong result. It waits if an earlier one of its fault has one, so that each list confirms the same.

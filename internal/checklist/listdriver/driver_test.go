@@ -111,21 +111,6 @@ func TestDriver_AKnownWrongResultNeedsItsCheckpoint(t *testing.T) {
 	w.finish().want(listed.Known, lostAt(0).Name())
 }
 
-func TestDriver_AimsAtAJobOutsideTheCallThatItHasLeft(t *testing.T) {
-	for isOnly, want := range map[bool]listed.Standing{true: listed.Failed, false: listed.Warned} {
-		i := lostAt(0)
-		i.Picks = [][]listed.Pick{{{Test: "flush", Nth: 1, InSuite: 1, IsOnly: isOnly}}}
-		w := newWorld(t, optionsOf(t), []listed.Fault{i}, nil)
-		w.traitOf = func(one *try) trait {
-			if one.Site.Call != "" {
-				return strays
-			}
-			return wrong
-		}
-		w.finish().want(want, i.Name())
-	}
-}
-
 func TestDriver_RepeatsWhatATestCouldStillNotice(t *testing.T) {
 	for name, c := range map[string]struct {
 		kind                 listed.Kind

@@ -33,7 +33,6 @@ const (
 	odd       trait = "odd"
 	wrong     trait = "wrong"
 	harms     trait = "harms"      // it is wrong, and damages
-	strays    trait = "strays"     // it is odd, because its control has missed
 	damages   trait = "damages"    // each later checkpoint fails
 	warns     trait = "warns"      // at the time of the fault
 	warnsLate trait = "warns late" // without a time
@@ -197,14 +196,12 @@ func (r *run) strike(st plan.Step, one *try) {
 }
 
 func (r *run) attempt(one *try, is trait, now int64) {
-	outcomes := map[trait]attempt.Outcome{missed: attempt.Missed, undecided: attempt.Undecided, odd: attempt.Odd, wrong: attempt.Wrong}
-	outcomes[harms], outcomes[strays] = attempt.Wrong, attempt.Odd
+	outcomes := map[trait]attempt.Outcome{missed: attempt.Missed, undecided: attempt.Undecided, odd: attempt.Odd, wrong: attempt.Wrong, harms: attempt.Wrong}
 	a := attempt.Judged{Record: attempt.Record{Step: one.Step, From: now, To: now}}
 	a.Outcome = cmp.Or(outcomes[is], attempt.Unnoticed)
 	a.Failures = []suite.Failure{{Test: "total", Assertion: "2 == 1"}}
 	a.Run.TimedOut = is == timedOut
 	a.Run.Evidence = attempt.Evidence{Call: one.Site.Call, IsWrite: true, IsMasked: is == masked}
-	a.Runs = []attempt.Run{{Role: attempt.Stalled, Hit: is != strays}}
 	r.look.Attempts = append(r.look.Attempts, a)
 	if a.Outcome == attempt.Wrong {
 		f := judge.FindingOf(a)

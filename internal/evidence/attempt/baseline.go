@@ -13,7 +13,8 @@ type Baseline struct {
 	last   *Traffic
 	stable map[Route]int // the effects of which each run has equally many
 
-	polls map[Route]int // background requests that have found nothing; how often they find something is chance
+	polls      map[Route]int  // background requests that have found nothing; how often they find something is chance
+	onlyInJobs map[Route]bool // the effects that some run has had in no call; they fall within one by chance
 
 	writes map[string]int           // the accepted calls of all runs, by name
 	jobs   map[string]map[Route]int // the background effects that have followed those
@@ -24,9 +25,11 @@ func NewBaseline(runs []*Traffic) *Baseline {
 	b := &Baseline{last: runs[len(runs)-1], writes: map[string]int{}, jobs: map[string]map[Route]int{}}
 	b.stable = b.last.count(Work.isEffect)
 	b.polls = map[Route]int{}
+	b.onlyInJobs = map[Route]bool{}
 	var writes []Call
 	for _, t := range runs {
 		b.LearnPolls(t)
+		b.learnOnlyInJobs(t)
 		counts := t.count(Work.isEffect)
 		maps.DeleteFunc(b.stable, func(r Route, n int) bool { return counts[r] != n })
 		writes = append(writes, t.acceptedWrites()...)
@@ -46,6 +49,7 @@ func (b *Baseline) OfPart(t *Traffic) *Baseline {
 	part := NewBaseline([]*Traffic{t})
 	maps.Copy(b.polls, part.polls)
 	part.polls = b.polls
+	maps.Copy(part.onlyInJobs, b.onlyInJobs)
 	maps.DeleteFunc(part.stable, func(r Route, _ int) bool { return b.stable[r] == 0 })
 	for call, jobs := range part.jobs {
 		maps.DeleteFunc(jobs, func(r Route, _ int) bool { return b.jobs[call][r]+b.stable[r] == 0 })
@@ -57,6 +61,15 @@ func (b *Baseline) OfPart(t *Traffic) *Baseline {
 func (b *Baseline) LearnPolls(t *Traffic) {
 	maps.Copy(b.polls, t.count(Work.isPoll))
 	maps.DeleteFunc(b.stable, func(r Route, _ int) bool { return b.polls[r] > 0 })
+}
+
+func (b *Baseline) learnOnlyInJobs(t *Traffic) {
+	inCalls := t.count(func(w Work) bool { return w.Call != request.NoCall })
+	for route := range t.count(Work.isJob) {
+		if inCalls[route] == 0 {
+			b.onlyInJobs[route] = true
+		}
+	}
 }
 
 // isEffectOfCall also counts a write without a result, unless it is a poll, which falls within a call by chance.

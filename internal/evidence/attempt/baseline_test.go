@@ -124,3 +124,22 @@ func TestBaseline_Missing(t *testing.T) {
 		t.Error("a job is just the background work that follows a write")
 	}
 }
+
+func TestBaseline_KnowsAJobThatFallsWithinACall(t *testing.T) {
+	const outside, inside = "POST=202 &pay GET=200", "POST=202 GET=200 pay"
+	run, hit := trafficOf("POST=202 GET=200 !-pay", 0)
+	alone, _ := trafficOf(inside, 0)
+	for name, c := range map[string]struct {
+		*Baseline
+		isOfJob bool
+	}{
+		"in one run":          {baselineOf(outside, inside), true},
+		"in the whole suite":  {baselineOf(outside).OfPart(alone), true},
+		"never":               {baselineOf(inside), false},
+		"a call makes it too": {baselineOf("POST=202 &pay GET=200 pay"), false},
+	} {
+		if got := c.Compare(run, hit, hit.Sent).IsOfJob; got != c.isOfJob {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

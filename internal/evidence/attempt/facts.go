@@ -63,7 +63,7 @@ func (m meeting) addEvidence(f *Facts) {
 	}
 	f.Evidence = m.evidence(m.t, m.hit, struck)
 	isDoneLater := struck != nil && struck.Error == "" && m.cameAgain(m.t, m.work, *struck)
-	f.IsOfJob = m.hit.Call == request.NoCall || isDoneLater
+	f.IsOfJob = m.hit.Call == request.NoCall || isDoneLater || m.onlyInJobs[m.work.Route]
 	f.WasDoneInTime = f.Evidence.Done > f.Evidence.Usual && m.wasDoneInTime(m.t, m.work)
 }
 

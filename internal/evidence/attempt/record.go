@@ -79,7 +79,8 @@ type Facts struct {
 	Nth int `json:"nth,omitempty"`
 	// IsTangled means that several calls were open, and any of them may have been hit.
 	IsTangled bool `json:"tangled,omitempty"`
-	// IsOfJob means that no call has waited for the request that was hit: it belongs to none, or has come again after its call was answered.
+	// IsOfJob means that no call has waited for the request that was hit: it belongs to none, now or without faults, or has come again
+	// after its call was answered.
 	IsOfJob bool `json:"of_job,omitempty"`
 	// WasDoneInTime means that all background work was done while a test still looked for it, and that of the hit more often than usual.
 	WasDoneInTime bool `json:"done_in_time,omitempty"`

@@ -56,6 +56,7 @@ func (r *Course) CarryOut(ctx context.Context, s trial.Spec) (trial.Case, error)
 	if !c.HasRounds {
 		s.NextRound = nil
 	} else {
+		r.turn.isLight = s.OnlyTest != ""
 		s.Progress = func(now stage.Progress) {
 			if !slices.Contains([]string{"", "start", "judge"}, now.Phase) {
 				r.turn.started()
@@ -81,7 +82,8 @@ func (c *Campaign) noteLength(ran trial.Case, place *turn, took time.Duration) {
 	}
 	c.longest = max(c.longest, took)
 	hasVerdict := ran.Result.Verdict == check.Pass || ran.Result.Verdict == check.Fail
-	if hasVerdict && (c.quickest == 0 || took < c.quickest) {
+	isLight := ran.Spec.OnlyTest != ""
+	if hasVerdict && !isLight && (c.quickest == 0 || took < c.quickest) {
 		c.quickest = took
 	}
 }

@@ -52,6 +52,7 @@ type turn struct {
 	busy      time.Duration
 	startedAt time.Time // guarded by the lock of starts
 	hasEnded  bool
+	isLight   bool // its run has only one test, so it says nothing about the others
 }
 
 func (s *starts) busySoFar() time.Duration {
@@ -137,7 +138,7 @@ func (t *turn) started() {
 	s.starting--
 	s.running++
 	took := t.startedAt.Sub(t.began)
-	if s.cost == 0 || took < s.cost {
+	if !t.isLight && (s.cost == 0 || took < s.cost) {
 		s.cost = took
 		s.share = float64(s.busySoFar()-t.busy) / float64(took)
 	}

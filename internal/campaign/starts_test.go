@@ -59,6 +59,16 @@ func TestStarts_ALullCrowdsNoSuiteThatKeepsTheProcessorsBusy(t *testing.T) {
 	}
 }
 
+func TestStarts_ARunWithOneTestMakesNoOtherSeemCheap(t *testing.T) {
+	s := &starts{cost: 50 * time.Second, share: 0.8, firstShare: 0.8}
+	light := s.take(false, true, time.Hour)
+	light.isLight = true
+	light.started()
+	if s.take(false, false, time.Hour) != nil {
+		t.Errorf("a busy machine gets another start, which is said to take %v", s.cost)
+	}
+}
+
 func TestRounds_CountOnlyIfAllChecksHaveRun(t *testing.T) {
 	last := runfolder.Command{Name: "finally_x", Kind: runfolder.Finally}
 	for round, want := range []bool{true, false} {

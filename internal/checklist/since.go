@@ -44,7 +44,7 @@ func (l *List) learnsAllTests() bool {
 // share returns a function that reports whether a fault belongs to this shard. An earlier list knows their costs.
 func (l *List) share() func(listed.Fault) bool {
 	m := l.c.Folder.Manifest
-	byCost := l.earlier().Divide(m.Shards)
+	byCost := l.earlier().Divide(m.Shards, !l.o.IsShort)
 	return func(f listed.Fault) bool {
 		hash := fnv.New32a()
 		hash.Write([]byte(f.Name()))

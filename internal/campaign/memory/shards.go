@@ -9,15 +9,17 @@ import (
 )
 
 // Divide gives each remembered fault to one of some shards, from 1, so that all get about the same work. It depends on nothing but the
-// memory, so all shards agree. The last one gets less, because it runs each test alone.
-func (m *Memory) Divide(shards int) map[Key]int {
+// memory, so all shards agree. With "lastLearns", the last one gets less, because it runs each test alone.
+func (m *Memory) Divide(shards int, lastLearns bool) map[Key]int {
 	const copies = 3 // so many try faults at a time, but only one runs those tests
 	keys := slices.SortedFunc(maps.Keys(m.Faults), func(a, b Key) int {
 		return cmp.Or(cmp.Compare(m.Faults[b].Seconds, m.Faults[a].Seconds), cmp.Compare(a, b))
 	})
 	shardOf, work := map[Key]int{}, make([]float64, shards)
 	for _, t := range m.Suite.Tests {
-		work[shards-1] += copies * t.Took.Seconds()
+		if lastLearns {
+			work[shards-1] += copies * t.Took.Seconds()
+		}
 	}
 	for _, key := range keys {
 		least := slices.Index(work, slices.Min(work))

@@ -307,7 +307,7 @@ func (c *Copy) readAttempts(look Look) {
 	}
 }
 
-// handOn takes an attempt with a wrong result. It waits if an earlier one of its fault has one, so that each list confirms the same.
+// handOn takes an attempt with a wrong result. It waits if another one of its fault has one, so that only the first is confirmed.
 // One that the user knows only waits for the checks of its round.
 func (c *Copy) handOn(one *try, faults []check.Fault) {
 	t := one.task
@@ -321,7 +321,7 @@ func (c *Copy) handOn(one *try, faults []check.Fault) {
 	c.hadNewBug = c.hadNewBug || !isKnown
 	if isKnown && t.part == 0 {
 		one.known = &symptom
-		t.dropRepeats()
+		t.isKnown = true
 		return
 	}
 	c.d.suspectWrong(t, symptom)

@@ -12,6 +12,7 @@ import (
 	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/network/request"
+	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 )
 
@@ -109,6 +110,43 @@ func TestDriver_AKnownWrongResultNeedsItsCheckpoint(t *testing.T) {
 		t.Errorf("without its checks, it is %q", e.Standing)
 	}
 	w.finish().want(listed.Known, lostAt(0).Name())
+}
+
+func TestDriver_AKnownWrongResultDropsNoRepeatBeforeItsCheckpoint(t *testing.T) {
+	o := optionsOf(t)
+	o.Copies = 1
+	isKnown := true
+	o.IsKnown = func(trial.Symptom) bool { return isKnown }
+	items := lostReplies(2)
+	items[0].Sites[0].Times = 6
+	items[1].Sites[0].Times = 9
+	w := newWorld(t, o, items, nil)
+	w.traitOf = func(one *try) trait {
+		if one.Name() == items[0].Name() && ((isKnown && one.Nth == 2) || one.Nth == 5) {
+			return wrong
+		}
+		return masked
+	}
+	for !slices.ContainsFunc(w.entries[0].tasks, func(t *task) bool { return t.isKnown }) && w.step() {
+	}
+	w.running[0].copy.Abandon()
+	w.must(w.running[0].Discard())
+	w.running = nil
+	isKnown = false
+	w.finish().want(listed.Failed, items[0].Name())
+}
+
+func TestDriver_AKnownWrongResultBesideAWarningIsTriedAlone(t *testing.T) {
+	o := optionsOf(t)
+	o.IsKnown = func(trial.Symptom) bool { return true }
+	culprit := lostAt(0).Name()
+	w := newWorld(t, o, lostReplies(1), map[string]trait{culprit: wrong})
+	w.step()
+	w.running[0].warnings = []runfolder.Warning{{Check: "writes", Text: "one is gone", Until: 1}}
+	w.finish().want(listed.Known, culprit)
+	if w.timesMade(culprit) != 2 {
+		t.Errorf("it was made %d times", w.timesMade(culprit))
+	}
 }
 
 func TestDriver_RepeatsWhatATestCouldStillNotice(t *testing.T) {

@@ -83,16 +83,18 @@ func (d *Driver) symptomOf(one *try, faults []check.Fault) trial.Symptom {
 	return tracedTo(one, trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own))
 }
 
-// concludeKnown settles the wrong results that the user knows, if the checks of their round have passed. They accuse nobody, so they need
-// no new system. Otherwise one shows whether their faults have done more harm.
+// concludeKnown settles the wrong results that the user knows, if the checks of their round have passed without a warning.
+// They accuse nobody, so they need no new system. Otherwise one shows whether their faults have done more harm.
 func (r *round) concludeKnown() {
 	for _, one := range r.round {
 		switch t, s := one.task, one.known; {
 		case s == nil:
 		case !t.isOpen():
 			t.release()
-		case r.checks.Verdict == check.Pass:
+			t.entry.Sightings = append(t.entry.Sightings, s.Sightings...) // or the user would be told that it has gone
+		case r.checks.Verdict == check.Pass && len(r.warnings()) == 0:
 			t.settle(listed.Result{Standing: listed.Known, Text: s.Summary, Sightings: s.Sightings})
+			t.dropRepeats()
 		default:
 			r.d.suspectWrong(t, *s)
 		}

@@ -50,6 +50,7 @@ type task struct {
 	result     listed.Result
 	tries      int // that have not made or not judged it
 	state      state
+	isKnown    bool           // it has had a wrong result that the user knows, and its round has not ended
 	isDoubted  bool           // its wrong result keeps a hunt from passing, even if nothing confirms it
 	part       int            // equal for the suspects that are tried together, later ones first; 0: it is no suspect
 	search     *search        // the last that has made it a suspect; may be nil
@@ -329,7 +330,8 @@ func (t *task) dropRepeats() {
 // Only the repeats of different sites run side by side, because a list would end with them on one copy.
 func (t *task) holdsBack(other *task) bool {
 	areSideBySide := t.isRepeat && other.isRepeat && t.Site != other.Site
-	return t.isOpen() && (t.wrong != nil || (t.state == running && !areSideBySide))
+	mayDropIt := t.isKnown && other.isRepeat && t.Site == other.Site
+	return t.isOpen() && (t.wrong != nil || mayDropIt || (t.state == running && !areSideBySide))
 }
 
 func (t *task) isHeldBack() bool {
@@ -348,7 +350,10 @@ func (t *task) endSteps(isMade bool) {
 }
 
 // release makes the task wait for another round.
-func (t *task) release() { t.state = inNoRound }
+func (t *task) release() {
+	t.state = inNoRound
+	t.isKnown = false
+}
 
 func (t *task) settle(o listed.Result) {
 	t.release()

@@ -189,6 +189,10 @@ func TestSince_OnlyTheLastShardPaysForLearningTheTests(t *testing.T) {
 	night := world{}.onDay(t, 1)
 	m := night.Memory()
 	m.Suite.Tests = []memory.Test{{Name: "slow", Took: time.Hour}}
+	for key, f := range m.Faults {
+		f.Seconds = 1
+		m.Faults[key] = f
+	}
 	if err := night.SaveMemory(m); err != nil {
 		t.Fatal(err)
 	}
@@ -197,6 +201,12 @@ func TestSince_OnlyTheLastShardPaysForLearningTheTests(t *testing.T) {
 	w.call(t, first)
 	w.call(t, last)
 	wantList(t, last, check.Pass, listed.Survived)
+	short := listFolder(t, 2, 2)
+	w.change = forFaults(2)
+	w.call(t, short)
+	if wantList(t, short, check.Pass, listed.Failed).Checklist.Size() == 0 {
+		t.Error("a short list learns nothing, but its last shard has no fault")
+	}
 	learned := last.Memory()
 	learned.Suite.Tests = []memory.Test{{Name: "learned"}}
 	if err := last.SaveMemory(learned); err != nil {

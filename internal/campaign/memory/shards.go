@@ -8,8 +8,8 @@ import (
 	"whitewater/internal/campaign/listed"
 )
 
-// Divide gives each remembered fault to one of some shards, from 1, so that all get about the same work. It depends on nothing but the
-// memory, so all shards agree. With "lastLearns", the last one gets less, because it runs each test alone.
+// Divide gives each remembered fault to one of some shards, from 1, so that all get about the same work. All shards agree if they have
+// the same memory and arguments. With "lastLearns", the last one gets less, because it runs each test alone.
 func (m *Memory) Divide(shards int, lastLearns bool) map[Key]int {
 	const copies = 3 // so many try faults at a time, but only one runs those tests
 	keys := slices.SortedFunc(maps.Keys(m.Faults), func(a, b Key) int {

@@ -49,14 +49,17 @@ func (s Suite) Names() (all []string) {
 	return all
 }
 
-// causesOther goes only by requests that one side always has more often than the other, so that a timer or a cache changes nothing.
-func (c Call) causesOther(other Call) bool {
-	return c.alwaysCausesMore(other) || other.alwaysCausesMore(c)
+// causesOther reports whether a call causes other requests in a later suite. It goes only by those that one side always has more often than
+// the other, so that a timer or a cache changes nothing.
+func (s Suite) causesOther(call Key, now Suite) bool {
+	return s.alwaysCausesMore(call, now) || now.alwaysCausesMore(call, s)
 }
 
-func (c Call) alwaysCausesMore(other Call) bool {
-	for key, times := range c.Causes {
-		if times[0] > other.Causes[key][1] {
+func (s Suite) alwaysCausesMore(call Key, other Suite) bool {
+	background := KeyOf(trap.Background)
+	for key, times := range s.Calls[call].Causes {
+		isJob := call != background && other.Calls[background].Causes[key][0] > 0 // it may race with the call
+		if times[0] > other.Calls[call].Causes[key][1] && !isJob {
 			return true
 		}
 	}
@@ -72,7 +75,7 @@ func (s Suite) changesSite(f listed.Fault, at int, now Suite) bool {
 	before, after := s.Calls[key], now.Calls[key]
 	hasNewTest := at < len(f.Picks) && slices.ContainsFunc(f.Picks[at], func(p listed.Pick) bool { return p.IsNew })
 	comesMoreOften := 0 < before.Times && before.Times < after.Times
-	return before.causesOther(after) || (comesMoreOften && !hasNewTest)
+	return s.causesOther(key, now) || (comesMoreOften && !hasNewTest)
 }
 
 // ExplainsCallsOf reports whether a later suite differs only by the tests that it has gained or lost. Its other tests then do as they did.
@@ -80,7 +83,7 @@ func (s Suite) ExplainsCallsOf(now Suite) bool {
 	gained, lost := now.timesOutside(s.Names()), s.timesOutside(now.Names())
 	for key, after := range now.Calls {
 		before, isKnown := s.Calls[key]
-		if isKnown && before.causesOther(after) {
+		if isKnown && s.causesOther(key, now) {
 			return false
 		}
 		isCounted := after.Times > 0 && (before.Times > 0 || !isKnown)

@@ -322,6 +322,7 @@ func (c *Copy) handOn(one *try, faults []check.Fault) {
 	if isKnown && t.part == 0 {
 		one.known = &symptom
 		t.isKnown = true
+		t.result.Sightings = symptom.Sightings // another task may settle its fault first
 		return
 	}
 	c.d.suspectWrong(t, symptom)

@@ -136,6 +136,39 @@ func TestDriver_AKnownWrongResultDropsNoRepeatBeforeItsCheckpoint(t *testing.T) 
 	w.finish().want(listed.Failed, items[0].Name())
 }
 
+func TestDriver_AKnownWrongResultEndsTheRepeatsOfItsSite(t *testing.T) {
+	o := optionsOf(t)
+	o.IsKnown = func(trial.Symptom) bool { return true }
+	items := lostReplies(1)
+	items[0].Sites[0].Times = 6
+	w := newWorld(t, o, items, nil)
+	w.traitOf = func(one *try) trait {
+		if one.Nth == 2 {
+			return wrong
+		}
+		return masked
+	}
+	w.finish().want(listed.Known, items[0].Name())
+	if len(w.made) != 2 {
+		t.Errorf("it was made %d times", len(w.made))
+	}
+}
+
+func TestDriver_AFindingKeepsTheKnownSightingsOfItsFault(t *testing.T) {
+	o := optionsOf(t)
+	o.IsKnown = func(s trial.Symptom) bool { return s.Origin.Call == "POST /call0" }
+	items := lostReplies(9)
+	items[0].Sites = append(items[0].Sites, listed.Site{Request: items[0].Aim.Name, Call: "POST /other", Times: 1})
+	w := newWorld(t, o, items, map[string]trait{items[0].Name(): wrong})
+	for !w.entries[0].tasks[0].isKnown && w.step() {
+	}
+	w.entries[0].tasks[1].settle(listed.Result{Standing: listed.Failed})
+	w.update()
+	if e := w.finish().Entries()[0]; e.Standing != listed.Failed || len(e.Sightings) == 0 {
+		t.Errorf("it has %+v", e)
+	}
+}
+
 func TestDriver_AKnownWrongResultBesideAWarningIsTriedAlone(t *testing.T) {
 	o := optionsOf(t)
 	o.IsKnown = func(trial.Symptom) bool { return true }

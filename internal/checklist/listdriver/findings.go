@@ -91,7 +91,6 @@ func (r *round) concludeKnown() {
 		case s == nil:
 		case !t.isOpen():
 			t.release()
-			t.entry.Sightings = append(t.entry.Sightings, s.Sightings...) // or the user would be told that it has gone
 		case r.checks.Verdict == check.Pass && len(r.warnings()) == 0:
 			t.settle(listed.Result{Standing: listed.Known, Text: s.Summary, Sightings: s.Sightings})
 			t.dropRepeats()

@@ -56,14 +56,21 @@ func (s Suite) causesOther(call Key, now Suite) bool {
 }
 
 func (s Suite) alwaysCausesMore(call Key, other Suite) bool {
-	background := KeyOf(trap.Background)
 	for key, times := range s.Calls[call].Causes {
-		isJob := call != background && other.Calls[background].Causes[key][0] > 0 // it may race with the call
-		if times[0] > other.Calls[call].Causes[key][1] && !isJob {
+		if times[0] > other.Calls[call].Causes[key][1] && !s.mayBeJobIn(other, key) {
 			return true
 		}
 	}
 	return false
+}
+
+// mayBeJobIn reports whether a request of only one call is background work in another suite. It may then only race with that call.
+func (s Suite) mayBeJobIn(other Suite, request Key) bool {
+	calls := 0
+	for _, c := range s.Calls {
+		calls += min(1, c.Causes[request][0])
+	}
+	return calls == 1 && other.Calls[KeyOf(trap.Background)].Causes[request][0] > 0
 }
 
 // changesSite reports whether the call of a site causes other requests now, or comes more often for a reason that no pick stands for.

@@ -321,8 +321,7 @@ func (c *Copy) handOn(one *try, faults []check.Fault) {
 	c.hadNewBug = c.hadNewBug || !isKnown
 	if isKnown && t.part == 0 {
 		one.known = &symptom
-		t.isKnown = true
-		t.result.Sightings = symptom.Sightings // another task may settle its fault first
+		t.keepKnown(symptom)
 		return
 	}
 	c.d.suspectWrong(t, symptom)

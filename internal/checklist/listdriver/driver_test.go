@@ -159,13 +159,16 @@ func TestDriver_AFindingKeepsTheKnownSightingsOfItsFault(t *testing.T) {
 	o.IsKnown = func(s trial.Symptom) bool { return s.Origin.Call == "POST /call0" }
 	items := lostReplies(9)
 	items[0].Sites = append(items[0].Sites, listed.Site{Request: items[0].Aim.Name, Call: "POST /other", Times: 1})
-	w := newWorld(t, o, items, map[string]trait{items[0].Name(): wrong})
-	for !w.entries[0].tasks[0].isKnown && w.step() {
-	}
-	w.entries[0].tasks[1].settle(listed.Result{Standing: listed.Failed})
-	w.update()
-	if e := w.finish().Entries()[0]; e.Standing != listed.Failed || len(e.Sightings) == 0 {
-		t.Errorf("it has %+v", e)
+	for _, isKnownFirst := range []bool{true, false} {
+		w := newWorld(t, o, items, map[string]trait{items[0].Name(): wrong})
+		w.step()
+		for isKnownFirst && !w.entries[0].tasks[0].isKnown && w.step() {
+		}
+		w.entries[0].tasks[1].settle(listed.Result{Standing: listed.Failed})
+		w.update()
+		if e := w.finish().Entries()[0]; e.Standing != listed.Failed || len(e.Sightings) == 0 {
+			t.Errorf("known first is %v: it has %+v", isKnownFirst, e)
+		}
 	}
 }
 

@@ -319,6 +319,15 @@ func (e *entry) mostRepeats() int {
 	return survey.MostOccurrences - 1
 }
 
+// keepKnown takes a wrong result that the user knows. Its sightings count even if another task settles the fault, before or after.
+func (t *task) keepKnown(s trial.Symptom) {
+	t.isKnown = true
+	t.result.Sightings = s.Sightings
+	if !t.entry.isOpen() {
+		t.entry.Sightings = append(t.entry.Sightings, s.Sightings...)
+	}
+}
+
 // dropRepeats removes the further occurrences of a site at which a test has noticed the fault.
 func (t *task) dropRepeats() {
 	t.entry.tasks = slices.DeleteFunc(t.entry.tasks, func(other *task) bool {

@@ -27,6 +27,7 @@ func (j *judgment) describe(e *check.Run) runfolder.Result {
 	if j.system.Has(system.EventLog) {
 		result.Churn, result.Reigns = measureChurn(e, c)
 	}
+	result.WriteGap = measureWriteGap(e.History, c)
 	result.Promises = append(j.answers.workload.Concerning(j.system.Promises), j.writes.promises()...)
 	for _, op := range e.History {
 		if op.Outcome == load.OK && !op.Final && !op.Setup {

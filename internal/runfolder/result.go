@@ -61,6 +61,8 @@ type Result struct {
 	// Churn and Reigns are known if the nodes write events, and one of them has led.
 	Churn  *churn.Churn  `json:"churn,omitempty"`
 	Reigns []churn.Reign `json:"reigns,omitempty"`
+	// WriteGap is the longest time without an acknowledged write, while clients were trying to write; 0: none tried, or not known.
+	WriteGap time.Duration `json:"longest_without_write,omitempty"`
 	// ExpectsFailure says that the scenario has expect_fail.
 	ExpectsFailure bool `json:"expects_failure,omitempty"`
 	// Description is that of the scenario, and PlantedBug the one that its nodes were given, if any; both are set by the caller.

@@ -42,6 +42,11 @@ func allColumns() []column {
 			badness: func(e Entry) float64 { return float64(e.figures.Churn.Leaderless) },
 		},
 		{
+			ID: "writegap", Heading: "Longest without a write", Worst: "longest",
+			isKnown: func(e Entry) bool { return e.figures.WriteGap > 0 },
+			badness: func(e Entry) float64 { return float64(e.figures.WriteGap) },
+		},
+		{
 			ID: "took", Heading: "Took",
 			isKnown: func(e Entry) bool { return !e.neverBegan },
 			badness: func(e Entry) float64 { return e.Seconds },

@@ -1,8 +1,11 @@
 package view
 
 import (
+	"time"
+
 	"whitewater/internal/check/raft"
 	"whitewater/internal/evidence/churn"
+	"whitewater/internal/evidence/writegap"
 	"whitewater/internal/runfolder"
 )
 
@@ -12,12 +15,16 @@ type Figures struct {
 	HeartbeatLimit int
 	Committed      int // the highest commit index
 	Churn          *churn.Churn
+	WriteGap       time.Duration // the longest time without an acknowledged write, of any system; 0: no client tried to write
 }
 
 // FiguresOf returns the figures of a run.
 func FiguresOf(r runfolder.Result) Figures {
-	return Figures{HeartbeatPeak: r.HeartbeatPeak, HeartbeatLimit: raft.HeartbeatLimit, Committed: r.Committed, Churn: r.Churn}
+	return Figures{HeartbeatPeak: r.HeartbeatPeak, HeartbeatLimit: raft.HeartbeatLimit, Committed: r.Committed, Churn: r.Churn, WriteGap: r.WriteGap}
 }
 
 // IsOverLimit reports whether a node sent too many heartbeats.
 func (f Figures) IsOverLimit() bool { return f.HeartbeatPeak > f.HeartbeatLimit }
+
+// WriteGapText returns the longest time without an acknowledged write, as in "2.104 s".
+func (f Figures) WriteGapText() string { return writegap.Text(f.WriteGap) }

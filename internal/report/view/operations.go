@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"whitewater/internal/evidence/writegap"
 	"whitewater/internal/runfolder"
 	"whitewater/pkg/harness/load"
 )
@@ -55,7 +56,12 @@ func (r *reader) operations() {
 	}
 	r.run.Operations = []Operation{}
 	answered, others := sample{every: 1}, sample{every: 1}
+	lacksWriteGap := r.result.WriteGap == 0 // an earlier release may have judged the run
+	var gaps writegap.Meter
 	err := runfolder.Each(r.folder, runfolder.HistoryFile, func(op load.Operation) {
+		if lacksWriteGap {
+			gaps.Add(op)
+		}
 		switch {
 		case op.Final:
 		case op.Outcome == load.Failed:
@@ -74,6 +80,9 @@ func (r *reader) operations() {
 	})
 	if err != nil {
 		r.run.missing("The history of the clients is missing: %v.", err)
+	}
+	if lacksWriteGap && err == nil {
+		r.run.Figures.WriteGap = gaps.Longest(cmp.Or(r.result.End, r.course.At))
 	}
 	if others.every > 1 {
 		r.run.missing("The charts show only 1 in %d of the operations that were not acknowledged.", others.every)

@@ -1,0 +1,5 @@
+// Package writegap measures the longest time without an acknowledged write, from the history of a run's clients.
+//
+// Between two acknowledgements, it counts only the time in which at least one write was under way. So a paused load, a slow one and a
+// load of reads are no outage. The writes that set a workload up do not count.
+package writegap

@@ -169,8 +169,16 @@ func (s *server) missedScrapes(since time.Time) string {
 func compareChurn(t *testing.T, where string, got *churn.Churn, want churn.Churn) error {
 	t.Helper()
 	const twoScrapes = 2 * time.Second
+	const scrapeTime = 100 * time.Millisecond // a sample is dated by the end of its scrape
 	t.Logf("%s: %v; the terminal: %v", where, got, want)
-	if got == nil || got.LeaderChanges != want.LeaderChanges || got.WithoutWinner != want.WithoutWinner || (got.Leaderless-want.Leaderless).Abs() > twoScrapes {
+	if got == nil || got.LeaderChanges != want.LeaderChanges || got.WithoutWinner != want.WithoutWinner {
+		return fmt.Errorf("%s has %v", where, got)
+	}
+	isBounded := got.LeaderlessAtMost > 0
+	if isBounded && (want.Leaderless < got.Leaderless-scrapeTime || want.Leaderless > got.LeaderlessAtMost+scrapeTime) {
+		return fmt.Errorf("%s has the wrong bounds: %v", where, got)
+	}
+	if (got.Leaderless - want.Leaderless).Abs() > twoScrapes {
 		return fmt.Errorf("%s has %v", where, got)
 	}
 	return nil
@@ -268,15 +276,20 @@ func (w *watchers) attach(live runner.Live, sys *system.System, relay *dashboard
 		interrupt()
 		observing.Wait()
 		defer page.Close()
-		request := httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8470/api/state", nil)
-		request.Header.Set("Authorization", "Bearer token")
-		answer := httptest.NewRecorder()
-		page.ServeHTTP(answer, request)
-		var state console.State
-		if err := json.Unmarshal(answer.Body.Bytes(), &state); err != nil || answer.Code != http.StatusOK {
-			w.t.Errorf("%v: %s", err, answer.Body)
-		}
-		w.inConsole = state.Churn
+		w.inConsole = consoleChurn(w.t, page)
 	}
 	return nil
+}
+
+// consoleChurn returns the figures that a console shows now.
+func consoleChurn(t *testing.T, page *console.Console) *churn.Churn {
+	request := httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8470/api/state", nil)
+	request.Header.Set("Authorization", "Bearer token")
+	answer := httptest.NewRecorder()
+	page.ServeHTTP(answer, request)
+	var state console.State
+	if err := json.Unmarshal(answer.Body.Bytes(), &state); err != nil || answer.Code != http.StatusOK {
+		t.Errorf("%v: %s", err, answer.Body)
+	}
+	return state.Churn
 }

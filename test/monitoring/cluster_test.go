@@ -30,6 +30,7 @@ const patience = time.Minute
 type nodes struct {
 	*cluster.Cluster
 	t       *testing.T
+	system  *system.System
 	network proxy.Control
 	client  *http.Client
 }
@@ -44,7 +45,7 @@ func startCluster(t *testing.T, o cluster.Options) *nodes {
 	if o.System, err = system.Parse("raftnode.yaml", text); err != nil {
 		t.Fatal(err)
 	}
-	c := &nodes{t: t, client: &http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}}
+	c := &nodes{t: t, system: o.System, client: &http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}}
 	o.Dir, o.Nodes, o.ClusterID, o.ReadyTimeout = t.TempDir(), 3, clusterName, patience
 	o.Bin = cmdtest.Bin(t)
 	o.Connect = func(url string) cluster.Proxy {

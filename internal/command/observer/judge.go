@@ -10,7 +10,6 @@ import (
 	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
-	"whitewater/internal/evidence/churn"
 	"whitewater/internal/evidence/observe"
 )
 
@@ -94,11 +93,11 @@ func leadership(seen *observation) check.Finding {
 	if leader == "" {
 		return finding("leader", check.Unknown, "no leader was seen with a majority at the end; %v", seen.churn)
 	}
-	elections := churn.Churn{LeaderChanges: seen.churn.LeaderChanges, WithoutWinner: seen.churn.WithoutWinner}
-	f := finding("leader", check.Pass, "a majority follows %s at the end; %v", leader, elections)
-	if seen.churn.Leaderless > 0 {
-		f.Notes = []string{"the cluster was up to " + seen.churn.LeaderlessText() + " without a leader"}
+	if seen.churn.Leaderless == 0 { // no outage is proven, so the bound is no warning
+		return finding("leader", check.Pass, "a majority follows %s at the end; %v", leader, seen.churn)
 	}
+	f := finding("leader", check.Pass, "a majority follows %s at the end; %s", leader, seen.churn.ElectionsText())
+	f.Notes = []string{"the longest time without a leader was " + seen.churn.LeaderlessText()}
 	return f
 }
 

@@ -80,8 +80,14 @@ func watch(ctx context.Context, c *client, nodes []node, o Options) (*observatio
 		return nil, err
 	}
 	defer scraper.Stop()
+	elections, err := churn.Watch(func() []observe.Target { return targets }, c.trust)
+	if err != nil {
+		return nil, err
+	}
+	defer elections.Stop()
 	uninterrupted := context.WithoutCancel(ctx)
 	scrapeAll(uninterrupted, scraper, seen.run.Nodes) // before the start, so that earlier commits do not count as progress
+	elections.Begin(uninterrupted)
 	seen.run.Start = record.Monotonic()
 	if o.WriteKey != "" && ctx.Err() == nil {
 		seen.writes = writeUntil(ctx, c, watched, o.WriteKey, time.Now().Add(o.For))
@@ -89,10 +95,12 @@ func watch(ctx context.Context, c *client, nodes []node, o Options) (*observatio
 		_ = sleep.For(ctx, o.For) // the next line notes an interruption
 	}
 	seen.interrupted = ctx.Err() != nil
+	elections.Sync(uninterrupted)
+	seen.churn = elections.Churn()
+	seen.reigns = elections.Reigns()
 	scrapeAll(uninterrupted, scraper, seen.run.Nodes)
 	seen.run.Samples = scraper.Samples()
 	seen.run.End = record.Monotonic()
-	seen.churn, seen.reigns = churn.OfSamples(seen.run.Samples, seen.run.Start, seen.run.End)
 	identify(uninterrupted, c, answered) // a member may have joined
 	seen.members = membersOf(slices.Concat(nodes, answered))
 	seen.cluster = merge(answered)

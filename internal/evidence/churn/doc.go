@@ -6,6 +6,7 @@
 //   - The cluster is without a leader while no node that is running and not frozen has that role. A leader that is cut off counts until
 //     it steps down.
 //
-// A [Meter] takes what is seen of the nodes: their events in a scenario, their status in the console, and their metrics in "harness
-// observe". The dashboard Elections has the same definition in PromQL, and test/monitoring compares them.
+// A [Meter] takes the nodes' events in a scenario, and is exact. A [Watcher] scrapes their metrics, for the console and "harness observe".
+// It counts with the nodes' own counters, and gives bounds for what only samples can tell. The dashboard Elections has the same
+// definition in PromQL, and test/monitoring compares them all.
 package churn

@@ -69,8 +69,11 @@ func (m *Meter) beginReign(s Sighting) {
 	m.reigns = append(m.reigns, Reign{Node: s.Node, Term: s.Term, From: s.At})
 }
 
+// counts reports whether the election of a term is a part of the churn.
+func (m *Meter) counts(term uint64) bool { return m.firstTerm > 0 && term > m.firstTerm }
+
 func (m *Meter) noteWinner(term uint64) {
-	if m.firstTerm == 0 || term <= m.firstTerm {
+	if !m.counts(term) {
 		return
 	}
 	if m.won == nil {

@@ -2,7 +2,7 @@ package churn
 
 import (
 	"cmp"
-	"slices"
+	"strings"
 	"time"
 
 	"whitewater/internal/evidence/observe"
@@ -11,45 +11,56 @@ import (
 // frozenAfter is how long a node may take to answer before it counts as frozen. The console waits as long.
 const frozenAfter = time.Second
 
+const (
+	termMetric      = "raft_term"
+	roleMetric      = "raft_role"
+	leaderMetric    = "raft_known_leader"
+	lastWonMetric   = "raft_last_won_term"
+	electionsMetric = "raft_elections_finished_total"
+)
+
+// sampledMetrics returns the metrics that a [reading] needs. The last two tell the processes of a node apart.
+func sampledMetrics() []string {
+	return []string{termMetric, roleMetric, leaderMetric, lastWonMetric, electionsMetric, "process_start_time_seconds", "raft_monotonic_seconds"}
+}
+
 // FindsNodeGone reports whether a node was down or frozen when a scrape began.
 func FindsNodeGone(s observe.Sample) bool { return s.Err != "" || s.ScrapeDuration > frozenAfter }
-
-// OfSamples measures a cluster that was running before, by the samples of its nodes. Those before "from" tell in which state it began.
-func OfSamples(byNode map[string][]observe.Sample, from, to int64) (*Churn, []Reign) {
-	var all []Sighting
-	for node, samples := range byNode {
-		for _, s := range samples {
-			if FindsNodeGone(s) {
-				all = append(all, Sighting{At: s.Mono, Node: node})
-			}
-			if s.Err == "" {
-				all = append(all, sightingOf(s))
-			}
-		}
-	}
-	slices.SortStableFunc(all, Earlier)
-	first, _ := slices.BinarySearchFunc(all, Sighting{At: from}, Earlier)
-	var m Meter
-	for _, s := range all[:first] {
-		m.See(s)
-	}
-	m.Begin(from)
-	for _, s := range all[first:] {
-		m.See(s)
-	}
-	return m.Churn(to), m.Reigns(to)
-}
 
 // Earlier orders sightings by their times.
 func Earlier(a, b Sighting) int { return cmp.Compare(a.At, b.At) }
 
-func sightingOf(s observe.Sample) Sighting {
-	seen := Sighting{
-		At: s.End(), Node: s.Node, Term: uint64(s.Series["raft_term"]), Won: uint64(s.Series["raft_last_won_term"]),
-		Leads: observe.State(s.Series, "raft_role", "role") == observe.RoleLeader,
+// reading is what one sample says about a node. Its Won is the last term that the node's process has won.
+type reading struct {
+	Sighting
+	isGone  bool     // the node did not answer, so the other fields are empty
+	process float64  // differs between the processes of a node
+	wins    int      // the elections that this process has won
+	leader  string   // the leader of Term according to this node; "": none
+	members []string // the nodes that this node knows
+}
+
+func readingOf(s observe.Sample) reading {
+	if FindsNodeGone(s) {
+		return reading{Sighting: Sighting{At: s.Mono, Node: s.Node}, isGone: true}
 	}
-	if observe.State(s.Series, "raft_known_leader", "leader") != "" {
-		seen.Won = seen.Term
+	r := reading{
+		Sighting: Sighting{
+			At:    s.End(),
+			Node:  s.Node,
+			Term:  uint64(s.Series[termMetric]),
+			Won:   uint64(s.Series[lastWonMetric]),
+			Leads: observe.State(s.Series, roleMetric, "role") == observe.RoleLeader,
+		},
+		process: s.Start,
+		wins:    int(s.Series[observe.Key(electionsMetric, "kind", "vote", "outcome", "won")]),
+		leader:  observe.State(s.Series, leaderMetric, "leader"),
 	}
-	return seen
+	for key := range s.Series {
+		if strings.HasPrefix(key, leaderMetric+"{") {
+			member, _ := observe.Label(key, "leader")
+			r.members = append(r.members, member)
+		}
+	}
+	return r
 }

@@ -46,6 +46,8 @@ type ScraperOptions struct {
 	Select *Selection
 	// Forget keeps no samples in memory, so Samples returns none.
 	Forget bool
+	// OnSample is called with each sample, from the goroutine that has taken it; nil: nothing is called.
+	OnSample func(Sample)
 }
 
 // denseRounds is the number of rounds before their interval begins to grow.
@@ -211,6 +213,9 @@ func (s *Scraper) scrape(ctx context.Context, target Target) Sample {
 	}
 	if err := s.record.Write(withoutIdleFaults(sample)); err != nil {
 		s.options.Logger.Error("cannot record a sample", "node", target.Node, "err", err)
+	}
+	if s.options.OnSample != nil {
+		s.options.OnSample(sample)
 	}
 	if s.options.Forget {
 		return sample

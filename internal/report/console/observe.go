@@ -16,7 +16,6 @@ import (
 	"whitewater/internal/system"
 	"whitewater/pkg/chaos"
 	"whitewater/pkg/harness/load"
-	"whitewater/pkg/harness/record"
 )
 
 const (
@@ -37,8 +36,8 @@ type observer struct {
 	readers map[string]*observe.StatusReader // by node
 	history history
 	clients clients
-	churn   churn.Meter // used only by look()
-	exited  int64       // time of the last unexpected node exit that was added to history; used only by look()
+	churn   *churn.Watcher
+	exited  int64 // time of the last unexpected node exit that was added to history; used only by look()
 
 	stop    context.CancelFunc
 	stopped sync.WaitGroup // the goroutine of observe
@@ -49,10 +48,12 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 	if err != nil {
 		return nil, err
 	}
-	return &observer{
+	o := &observer{
 		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{TLSClientConfig: c.Caller.TLS.Clone()}}, readers: readers,
 		history: history{nodes: map[string]Node{}}, hide: secret.New(s.Secrets).Hide,
-	}, nil
+	}
+	o.churn, err = churn.Watch(o.metricPages, c.Caller.TLS)
+	return o, err
 }
 
 // Done records an operation of a client. Use it as OnDone in [load.Options].
@@ -82,6 +83,7 @@ func (o *observer) observe(show func(*State)) {
 func (o *observer) Close() {
 	o.stop()
 	o.stopped.Wait()
+	o.churn.Stop()
 	o.client.CloseIdleConnections()
 	for _, r := range o.readers {
 		r.Close()
@@ -92,7 +94,6 @@ func (o *observer) Close() {
 func (o *observer) look(ctx context.Context) *State {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
-	began := record.Monotonic()
 	endpoints := o.cluster.Endpoints()
 	nodes := make([]Node, len(endpoints))
 	var asked sync.WaitGroup
@@ -120,7 +121,6 @@ func (o *observer) look(ctx context.Context) *State {
 	o.history.complete(s)
 	if o.can.inspector != nil {
 		s.judge()
-		s.Churn = o.measureChurn(s, began)
 	} else {
 		members := o.cluster.Members()
 		s.Nodes = slices.DeleteFunc(s.Nodes, func(n Node) bool { return n.Role == Down && !slices.Contains(members, n.ID) }) // it was removed
@@ -129,6 +129,10 @@ func (o *observer) look(ctx context.Context) *State {
 			s.Nodes[i].Member = slices.Contains(members, n.ID)
 		}
 	}
+	s.Churn = o.churn.Churn()
+	if s.Churn != nil {
+		s.ChurnText = s.Churn.String()
+	}
 	s.Spare = o.spare(s, endpoints)
 	if err != nil {
 		s.Problems = append(s.Problems, Problem{Text: fmt.Sprintf("The proxy does not answer, so the state of the links is not known: %v.", err)})
@@ -136,16 +140,15 @@ func (o *observer) look(ctx context.Context) *State {
 	return s
 }
 
-// measureChurn adds the nodes of a state, which were asked at the given moment.
-func (o *observer) measureChurn(s *State, asked int64) *churn.Churn {
-	for _, n := range s.Nodes {
-		seen := churn.Sighting{At: asked, Node: n.ID, Term: n.Term, Leads: n.Role == Leader}
-		if n.Leader != "" {
-			seen.Won = n.Term
+// metricPages returns the nodes that have run and serve raftnode's metrics.
+func (o *observer) metricPages() []observe.Target {
+	var pages []observe.Target
+	for _, e := range o.cluster.Endpoints() {
+		if e.Started && e.Metrics != "" {
+			pages = append(pages, observe.Target{Node: e.ID, URL: e.Metrics})
 		}
-		o.churn.See(seen)
 	}
-	return o.churn.Churn(asked)
+	return pages
 }
 
 // ask returns the state of a node, or a zero Node if the node has never run, or has completed.

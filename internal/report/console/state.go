@@ -21,7 +21,8 @@ type State struct {
 	Events   []Event   `json:"events"`  // the newest first
 
 	HeartbeatLimit int          `json:"heartbeat_limit"`
-	Churn          *churn.Churn `json:"churn,omitempty"` // since the console started; nil: the system does not show it, or nobody has led
+	Churn          *churn.Churn `json:"churn,omitempty"`      // since the console started; nil: the system does not show it, or nobody has led
+	ChurnText      string       `json:"churn_text,omitempty"` // the same in words
 
 	Facts   []string `json:"facts"`   // what nodes say about themselves: leader, term, committed, applied
 	Hidden  string   `json:"hidden"`  // a sentence that lists the facts that nodes do not report; "": they report all

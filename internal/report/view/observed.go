@@ -25,6 +25,7 @@ func Observed(result runfolder.Result, byNode map[string][]observe.Sample) *Run 
 	run.Logs = []Line{}
 	run.Nodes = []Node{}
 	run.missing("The faults, the nodes' logs and their messages are not known. A node is drawn as down while it did not answer.")
+	run.missing("The lanes are drawn from samples, which lie further apart in a long observation. They can miss a short leader or widen a gap, but the figures at the top do not.")
 	heartbeats := newHeartbeatBuilder(result.Start, result.Start)
 	for _, id := range slices.Sorted(maps.Keys(byNode)) {
 		lane := laneBuilder{reader: &r, node: Node{ID: id, Commit: []Point{}, Applied: []Point{}, Events: []Event{}}}
@@ -61,7 +62,7 @@ func (b *laneBuilder) sample(s observe.Sample) {
 func (r *reader) observedMoments() []Moment {
 	all := []Moment{{0, "clients", "The harness began to watch."}, {r.run.End, "clients", "It ended."}}
 	for _, reign := range r.result.Reigns[:min(len(r.result.Reigns), maxMoments)] {
-		all = append(all, Moment{max(0, r.since(reign.From)), "election", fmt.Sprintf("%s led in term %d, until %s.", reign.Node, reign.Term, seconds(r.since(reign.To)))})
+		all = append(all, Moment{max(0, r.since(reign.From)), "election", fmt.Sprintf("%s was seen as the leader of term %d, until %s.", reign.Node, reign.Term, seconds(r.since(reign.To)))})
 	}
 	if failed := r.telling(); failed != nil && failed.At != nil {
 		all = append(all, Moment{*failed.At, "failure", failed.withoutTime() + "."})

@@ -1,7 +1,7 @@
 // The console. The server sends the whole state four times a second, and each part of the page shows its share of it.
 
 import { act, listen } from "./api.js";
-import { counted, once, set } from "./dom.js";
+import { once, set } from "./dom.js";
 import { events } from "./events.js";
 import { links } from "./links.js";
 import { nodes } from "./nodes.js";
@@ -34,13 +34,10 @@ const parts = [
 ];
 
 /** figures shows the election churn, and what the lanes mean. */
-function figures({ churn, facts }) {
+function figures({ churn_text: churn, facts }) {
   byID("legend").textContent = `${facts?.includes("leader") ? "Thick: leader. Thin: follower. Brown: candidate." : "Line: running."} Dotted: down or paused.`;
   byID("churn").hidden = !churn;
-  if (!churn) return;
-  const longest = churn.longest_without_leader / 1e9;
-  set(byID("churn"), {}, `Election churn: ${counted(churn.leader_changes, "leader change", "leader changes")}, ` +
-    `${counted(churn.elections_without_winner, "election", "elections")} without a winner, ${longest ? `up to ${longest.toFixed(1)} s without a leader` : "no time without a leader seen"}.`);
+  if (churn) set(byID("churn"), {}, `Election churn: ${churn}.`);
 }
 
 /** offer shows what this system says and can do. */

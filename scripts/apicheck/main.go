@@ -38,6 +38,7 @@ func releases() []release {
 		{commit: "bee8d125"},
 		{commit: "a388caaa"},
 		{commit: "8fa93188"},
+		{commit: "dbe66992"},
 	}
 }
 

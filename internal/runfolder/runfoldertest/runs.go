@@ -61,6 +61,8 @@ func Runs() []Run {
 		{"8fa93188-etcd", "pass", ""},
 		{"8fa93188-attempt", "pass", ""},
 		{"8fa93188-attempt-charged-twice", "fail", "test-command"},
+		{"dbe66992-raftnode", "pass", ""},
+		{"dbe66992-vote-twice", "pass", "vote-once"},
 	}
 }
 

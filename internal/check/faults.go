@@ -60,6 +60,9 @@ type Fault struct {
 	MinEffect map[string]float64 `json:"min_effect,omitempty"` // with a smaller Effect, the run is unknown
 	Bypassed  bool               `json:"bypassed,omitempty"`   // the nodes had a way around this fault of links
 
+	// How says how a toxic, a preset or a trigger disturbed the network, as in "a delay of 50 ms". Older folders lack it.
+	How string `json:"how,omitempty"`
+
 	// UnseenMethod is set if the fault selects a method that no message of the run had until the fault ended.
 	UnseenMethod *methodname.Miss `json:"unseen_method,omitempty"`
 

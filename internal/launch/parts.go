@@ -26,3 +26,11 @@ func parts(all []Scenario) []terminal.Part {
 		{Scenarios: broken, Heading: "Expected failures, " + plural.Count(len(broken), "scenario") + ". Each has a planted bug or a wrong setup, and passes if a check catches that."},
 	}
 }
+
+// rowNames returns the names that the results of the scenarios will have.
+func rowNames(all []Scenario) (names []string) {
+	for _, one := range all {
+		names = append(names, one.Arg()+one.settings)
+	}
+	return names
+}

@@ -30,6 +30,7 @@ func (s *Launcher) Run(ctx context.Context, out io.Writer) (check.Verdict, error
 	s.hasIndex = len(s.Scenarios) > 1
 	defer s.joinDashboards(ctx, out, screen)()
 	screen.Planned(len(s.Scenarios))
+	terminal.Tabulate(screen, s.Seed, rowNames(s.Scenarios))
 	terminal.Divide(screen, parts(s.Scenarios)...)
 	results := make([]runfolder.Result, len(s.Scenarios))
 	var group errgroup.Group

@@ -80,6 +80,12 @@ func TestIndex(t *testing.T) {
 				t.Errorf("does not fit: %s", text)
 			}
 			shot(t, ctx, t.Name())
+			const shownDescriptions = `[...document.querySelectorAll(".does")].filter((p) => p.offsetParent).length`
+			folded := evaluate[int](t, ctx, shownDescriptions)
+			after(".unfold", "wrong,calm,restless,planted")
+			if unfolded := evaluate[int](t, ctx, shownDescriptions); folded != 0 || unfolded != 4 {
+				t.Errorf("%d descriptions are shown at first and %d after a click, want 0 and 4", folded, unfolded)
+			}
 			accessible(t, ctx, axe)
 			after("th.churn label", "wrong,restless,calm,planted")
 			after("#only-passed", "restless,calm")

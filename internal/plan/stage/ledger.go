@@ -47,6 +47,12 @@ type Entry struct {
 	term   uint64 // the highest term at the beginning
 }
 
+// Disturbing is a fault whose kind does not say what it does to the network.
+type Disturbing interface {
+	// How completes "the network was disturbed by".
+	How() string
+}
+
 // Target is what a fault acts on.
 type Target struct {
 	Text  string // as the scenario names it
@@ -65,6 +71,9 @@ func (l *Ledger) begin(f Fault, st Step, on Target, now cluster.Snapshot, counts
 			Effect: map[string]float64{}, MinEffect: least,
 		},
 		OnLinks: on.OnLinks, Action: f, Down: slices.Clone(on.Nodes), Baseline: counts.Of(on.OnLinks), number: len(l.entries), term: now.MaxTerm(),
+	}
+	if disturbing, ok := f.(Disturbing); ok {
+		e.How = disturbing.How()
 	}
 	for _, link := range on.Affected {
 		if pair := [2]string{link.From, link.To}; !slices.Contains(e.Links, pair) { // a pair has a link for each peer port

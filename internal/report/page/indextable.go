@@ -63,10 +63,11 @@ func (c column) of(e Entry) float64 {
 
 // table has the rows of an index, and the columns for which some row has a value.
 type table struct {
-	Columns    []column
-	HasStrips  bool
-	HasLeaders bool   // in a strip
-	rows       []*row // by name
+	Columns         []column
+	HasDescriptions bool
+	HasStrips       bool
+	HasLeaders      bool   // in a strip
+	rows            []*row // by name
 }
 
 // row is an entry, as the template needs it.
@@ -95,6 +96,7 @@ func newTable(entries []Entry) *table {
 		if sectionOf(e) != passedSection || e.description == "" {
 			r.Outcome = cmp.Or(e.Story, e.Summary)
 		}
+		t.HasDescriptions = t.HasDescriptions || e.description != ""
 		t.HasStrips = t.HasStrips || e.strip != nil
 		t.HasLeaders = t.HasLeaders || (e.strip != nil && e.strip.KnowsLeaders)
 		t.rows = append(t.rows, r)
@@ -110,14 +112,25 @@ func newTable(entries []Entry) *table {
 // add ranks the rows by a column. Scenarios that expect a failure have a worst of their own, so that they do not hide that of the others.
 func (t *table) add(c column) {
 	t.Columns = append(t.Columns, c)
-	worst := map[bool]float64{}
 	ranked := slices.SortedStableFunc(slices.Values(t.rows), func(a, b *row) int { return cmp.Compare(c.of(b.Entry), c.of(a.Entry)) })
+	marked := slices.Concat(c.standingOut(ranked, false), c.standingOut(ranked, true))
 	for rank, r := range ranked {
-		badness := c.of(r.Entry)
-		worst[r.expectsFailure] = max(worst[r.expectsFailure], badness)
-		isWorst := c.Worst != "" && badness > 0 && badness == worst[r.expectsFailure]
-		r.Cells = append(r.Cells, cell{Column: c, IsKnown: c.isKnown(r.Entry), IsWorst: isWorst, rank: rank})
+		r.Cells = append(r.Cells, cell{Column: c, IsKnown: c.isKnown(r.Entry), IsWorst: slices.Contains(marked, r), rank: rank})
 	}
+}
+
+// largestMarkedTie is the most rows that can share a mark.
+const largestMarkedTie = 2
+
+// standingOut returns the worst of the ranked rows that expect a failure, or of those that do not. It returns none if many or all of
+// them share the worst value, because a mark would then tell the reader nothing.
+func (c column) standingOut(ranked []*row, expectsFailure bool) []*row {
+	group := slices.DeleteFunc(slices.Clone(ranked), func(r *row) bool { return r.expectsFailure != expectsFailure || !c.isKnown(r.Entry) })
+	tied := slices.IndexFunc(group, func(r *row) bool { return c.of(r.Entry) < c.of(group[0].Entry) })
+	if c.Worst == "" || tied < 0 || tied > largestMarkedTie {
+		return nil
+	}
+	return group[:tied]
 }
 
 // Width returns the number of cells in a row.

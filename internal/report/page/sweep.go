@@ -16,8 +16,9 @@ import (
 var sweepHTML string
 
 var sweepTemplate = template.Must(template.New("sweep").Funcs(functions).Funcs(template.FuncMap{
-	"round":  sweep.Round,
-	"colour": func(i int) string { return fmt.Sprintf("colour%d", 1+i%colours) },
+	"round":      sweep.Round,
+	"heartbeats": sweep.Heartbeats,
+	"colour":     func(i int) string { return fmt.Sprintf("colour%d", 1+i%colours) },
 }).Parse(sweepHTML))
 
 // Sweep is a comparison of settings.

@@ -25,12 +25,14 @@ type Measured struct {
 	Leaderless time.Duration // from the last commit under a leader to the election of the next, summed up
 	Median     time.Duration // latency of acknowledged writes, measured from each write's scheduled start
 	P99        time.Duration
+
+	Heartbeats int // the most that a node sent to one peer in a second; 0: not known
 }
 
 // Measure computes the numbers for a run from the clients' operations. The clients must write continuously, because all time without
 // commits before an election is counted.
 func Measure(run *view.Run, operations []load.Operation) *Measured {
-	var m Measured
+	m := Measured{Heartbeats: run.Figures.HeartbeatPeak}
 	var commits []time.Duration
 	for _, n := range run.Nodes {
 		for _, p := range n.Commit {

@@ -66,7 +66,8 @@ func TestMeasure(t *testing.T) {
 		load.Operation{Kind: load.Get, Outcome: load.OK, Return: int64(time.Hour)},
 		load.Operation{Kind: load.Put, Outcome: load.Unknown, Return: load.Forever},
 	)
-	want := &Measured{Elections: 2, Leaderless: 800 * ms, Median: 51 * ms, P99: 1100 * ms}
+	run.Figures.HeartbeatPeak = 9
+	want := &Measured{Heartbeats: 9, Elections: 2, Leaderless: 800 * ms, Median: 51 * ms, P99: 1100 * ms}
 	if diff := cmp.Diff(want, Measure(run, operations)); diff != "" {
 		t.Error(diff)
 	}
@@ -75,15 +76,15 @@ func TestMeasure(t *testing.T) {
 func TestWriteTable(t *testing.T) {
 	var text strings.Builder
 	err := WriteTable(&text, []Setting{{"heartbeat-interval", nil}}, []Point{
-		{Scenario: "steady", Values: []string{"50ms"}, Verdict: check.Fail, Summary: "too many heartbeats", Measured: &Measured{2, 1500 * time.Millisecond, 4200 * time.Microsecond, 120 * time.Millisecond}},
+		{Scenario: "steady", Values: []string{"50ms"}, Verdict: check.Fail, Summary: "too many heartbeats", Measured: &Measured{2, 1500 * time.Millisecond, 4200 * time.Microsecond, 120 * time.Millisecond, 19}},
 		{Scenario: "steady", Values: []string{"9s"}, Verdict: check.Unknown, Summary: "not run"},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := `scenario  heartbeat-interval  elections  no commits  write p50  write p99  verdict
-steady    50ms                2          1.5 s       4.2 ms     120 ms     fail: too many heartbeats
-steady    9s                  -          -           -          -          unknown: not run
+	want := `scenario  heartbeat-interval  heartbeats  elections  no commits  write p50  write p99  verdict
+steady    50ms                19/s        2          1.5 s       4.2 ms     120 ms     fail: too many heartbeats
+steady    9s                  -           -          -           -          -          unknown: not run
 `
 	if diff := cmp.Diff(want, text.String()); diff != "" {
 		t.Error(diff)

@@ -18,13 +18,13 @@ func WriteTable(w io.Writer, settings []Setting, points []Point) error {
 	for _, s := range settings {
 		head = append(head, s.Flag)
 	}
-	row(append(head, "elections", "no commits", "write p50", "write p99", "verdict")...)
+	row(append(head, "heartbeats", "elections", "no commits", "write p50", "write p99", "verdict")...)
 	for _, p := range points {
 		cells := append([]string{p.Scenario}, p.Values...)
 		if m := p.Measured; m != nil {
-			cells = append(cells, fmt.Sprint(m.Elections), Round(m.Leaderless), Round(m.Median), Round(m.P99))
+			cells = append(cells, Heartbeats(m), fmt.Sprint(m.Elections), Round(m.Leaderless), Round(m.Median), Round(m.P99))
 		} else {
-			cells = append(cells, "-", "-", "-", "-")
+			cells = append(cells, "-", "-", "-", "-", "-")
 		}
 		verdict := string(p.Verdict)
 		if p.Verdict != check.Pass {
@@ -33,6 +33,14 @@ func WriteTable(w io.Writer, settings []Setting, points []Point) error {
 		row(append(cells, verdict)...)
 	}
 	return table.Flush() // also returns the error of an earlier write
+}
+
+// Heartbeats formats the peak of heartbeats for a table, as in "9/s". It returns "-" if the nodes did not report one.
+func Heartbeats(m *Measured) string {
+	if m.Heartbeats == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%d/s", m.Heartbeats)
 }
 
 // Round formats a duration for a table, as in "1.5 s", "120 ms" or "2.3 ms".

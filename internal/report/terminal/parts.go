@@ -15,6 +15,7 @@ type parts struct {
 }
 
 type openPart struct {
+	number  int      // counts from 0
 	pending []string // scenarios without a result
 	held    string   // not printed yet
 	hasText bool     // besides its heading
@@ -29,9 +30,19 @@ func Divide(t *Terminal, all ...Part) {
 		if i > 0 {
 			heading = "\n" + heading
 		}
-		t.parts.open = append(t.parts.open, openPart{pending: slices.Clone(part.Scenarios), held: heading})
+		t.parts.open = append(t.parts.open, openPart{number: i, pending: slices.Clone(part.Scenarios), held: heading})
 	}
 	t.print(t.parts.release())
+}
+
+// numberOf returns the number of the part that waits for a scenario, or 0 if there is none.
+func (p *parts) numberOf(scenario string) int {
+	for _, part := range p.open {
+		if slices.Contains(part.pending, scenario) {
+			return part.number
+		}
+	}
+	return 0
 }
 
 // add takes a text about a scenario, and returns what can be printed now. "isLast" says that the scenario has ended.

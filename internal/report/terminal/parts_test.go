@@ -42,9 +42,10 @@ fail    subtle                        0.0s  seed 0                    not caught
 
 these failed: subtle
 
-heartbeats:        9 to one peer in the busiest second (limit 10), in a; 20 in fast, which must fail
+heartbeats:        at most 9 a second to one peer (limit 10), in a
 commits:           150 entries in 2 scenarios with correct nodes
-election churn:    2 leader changes and 2 elections without a winner; the most (3) in b
+election churn:    2 leader changes and 2 elections without a winner
+the most churn:    3 elections, in b
 without a leader:  2.000 s at the longest, in a
 expected failures: 1 of 2 caught; 1 has a planted bug
 

@@ -25,6 +25,7 @@ const (
 	redrawInterval  = 200 * time.Millisecond
 	longestSilence  = 10 * time.Second // of a wait for a service, in plain text
 	defaultWidth    = 80
+	verdictWidth    = 7
 	leastCounted    = 5                // fewer scenarios are seen at a glance
 	outlookInterval = 30 * time.Second // in plain text
 )
@@ -64,6 +65,7 @@ type Terminal struct {
 	err     error       // first error of out
 	silence *time.Timer // see watchSilence
 	parts   parts
+	table   *table // nil: every row is in words
 }
 
 type line struct {
@@ -174,11 +176,12 @@ func (t *Terminal) Ended(r runfolder.Result) {
 func Retried(t *Terminal, r runfolder.Result) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	text := t.resultText(r)
-	if t.hasMany() {
-		const longestReason = 160
-		text = fmt.Sprintf("        (%s runs again, because try %d was unknown: %s)\n", r.Name(), r.Try, phrase.Cut(oneLine(r.Summary), longestReason))
+	if !t.hasMany() {
+		t.endTry(r, t.resultText(r), false)
+		return
 	}
+	const longestReason = 160
+	text := fmt.Sprintf("        (%s runs again, because try %d was unknown: %s)\n", r.Name(), r.Try, phrase.Cut(oneLine(r.Summary), longestReason))
 	t.endTry(r, text, false)
 }
 
@@ -207,9 +210,9 @@ func (t *Terminal) resultText(r runfolder.Result) string {
 	return text
 }
 
-// verdictLine returns one row of the table.
+// verdictLine returns the row of a result, below the headings of the columns if it is the first.
 func (t *Terminal) verdictLine(r runfolder.Result) string {
-	word := fmt.Sprintf("%-7s", r.Verdict)
+	word := fmt.Sprintf("%-*s", verdictWidth, r.Verdict)
 	if t.style.Color {
 		color := map[check.Verdict]string{check.Pass: "32", check.Fail: "31"}[r.Verdict]
 		if color == "" {
@@ -219,6 +222,9 @@ func (t *Terminal) verdictLine(r runfolder.Result) string {
 	}
 	if t.style.Brief {
 		return strings.TrimSpace(fmt.Sprintf("%s %-26s %6.1fs  %s", word, r.Name(), r.Seconds, runfolder.KindOfUnknown(r)))
+	}
+	if t.table != nil && t.table.takes(r) {
+		return t.table.head(t.parts.numberOf(r.Scenario+r.Settings)) + word + t.table.row(r)
 	}
 	text := oneLine(withKind(r, headline(r)))
 	if r.Model != "" {

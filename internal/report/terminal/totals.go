@@ -3,11 +3,13 @@ package terminal
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/check"
 	"whitewater/internal/check/raft"
 	"whitewater/internal/evidence/churn"
+	"whitewater/internal/evidence/writegap"
 	"whitewater/internal/runfolder"
 )
 
@@ -29,22 +31,23 @@ func Totals(results []runfolder.Result) []Total {
 			measured = append(measured, r)
 		}
 	}
-	totals := slices.Concat(heartbeatTotal(measured, failing), commitTotal(measured, len(failing) > 0), churnTotals(measured))
+	totals := slices.Concat(heartbeatTotal(measured, len(failing) > 0), commitTotal(measured, len(failing) > 0), churnTotals(measured), writeGapTotal(measured))
 	if hasMetrics && len(failing) > 0 {
 		totals = append(totals, caughtTotal(failing))
 	}
 	return totals
 }
 
-func heartbeatTotal(measured, failing []runfolder.Result) []Total {
-	peak := func(r runfolder.Result) int { return r.HeartbeatPeak }
-	highest, where := worst(measured, peak)
-	if where == "" {
+func heartbeatTotal(results []runfolder.Result, leavesSomeOut bool) []Total {
+	highest, names := worst(results, func(r runfolder.Result) int { return r.HeartbeatPeak })
+	if len(names) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("%d to one peer in the busiest second (limit %d), in %s", highest.HeartbeatPeak, raft.HeartbeatLimit, where)
-	if broken, where := worst(failing, peak); broken.HeartbeatPeak > raft.HeartbeatLimit {
-		text += fmt.Sprintf("; %d in %s, which must fail", broken.HeartbeatPeak, where)
+	text := fmt.Sprintf("at most %d a second to one peer (limit %d)", highest.HeartbeatPeak, raft.HeartbeatLimit)
+	if len(names) <= mostNamed {
+		text += ", in " + where(names)
+	} else if leavesSomeOut {
+		text += ", with correct nodes"
 	}
 	return []Total{{"heartbeats", text}}
 }
@@ -75,14 +78,23 @@ func churnTotals(results []runfolder.Result) []Total {
 		sum.WithoutWinner += r.Churn.WithoutWinner
 	}
 	elections := plural.Count(sum.LeaderChanges, "leader change") + " and " + plural.Count(sum.WithoutWinner, "election") + " without a winner"
-	if most, where := worst(results, func(r runfolder.Result) int { return r.Churn.Elections() }); where != "" {
-		elections += fmt.Sprintf("; the most (%d) in %s", most.Churn.Elections(), where)
+	totals := []Total{{"election churn", elections}}
+	if most, names := worst(results, func(r runfolder.Result) int { return r.Churn.Elections() }); len(names) > 0 {
+		totals = append(totals, Total{"the most churn", plural.Count(most.Churn.Elections(), "election") + ", in " + where(names)})
 	}
 	leaderless := "never"
-	if longest, where := worst(results, func(r runfolder.Result) int { return int(r.Churn.Leaderless) }); where != "" {
-		leaderless = longest.Churn.LeaderlessText() + " at the longest, in " + where
+	if longest, names := worst(results, func(r runfolder.Result) int { return int(r.Churn.Leaderless) }); len(names) > 0 {
+		leaderless = longest.Churn.LeaderlessText() + " at the longest, in " + where(names)
 	}
-	return []Total{{"election churn", elections}, {"without a leader", leaderless}}
+	return append(totals, Total{"without a leader", leaderless})
+}
+
+func writeGapTotal(results []runfolder.Result) []Total {
+	longest, names := worst(results, func(r runfolder.Result) int { return int(r.WriteGap) })
+	if len(names) == 0 {
+		return nil
+	}
+	return []Total{{"without a write", writegap.Text(longest.WriteGap) + " at the longest, in " + where(names)}}
 }
 
 func caughtTotal(failing []runfolder.Result) Total {
@@ -95,12 +107,15 @@ func caughtTotal(failing []runfolder.Result) Total {
 			planted++
 		}
 	}
-	return Total{"expected failures", fmt.Sprintf("%d of %d caught; %d %s a planted bug", caught, len(failing), planted, plural.Agree(planted, "has", "have"))}
+	text := fmt.Sprintf("%d of %d caught", caught, len(failing))
+	if planted > 0 {
+		text += fmt.Sprintf("; %d %s a planted bug", planted, plural.Agree(planted, "has", "have"))
+	}
+	return Total{"expected failures", text}
 }
 
-// worst returns a result with the highest figure, and says which scenarios have it. That text is "" if no figure is above 0.
-func worst(results []runfolder.Result, figure func(runfolder.Result) int) (highest runfolder.Result, where string) {
-	var names []string
+// worst returns a result with the highest figure, and the names of the scenarios that have it. There are none if no figure is above 0.
+func worst(results []runfolder.Result, figure func(runfolder.Result) int) (highest runfolder.Result, names []string) {
 	top := 0
 	for _, r := range results {
 		if figure(r) > top {
@@ -112,13 +127,16 @@ func worst(results []runfolder.Result, figure func(runfolder.Result) int) (highe
 			names = append(names, oneLine(r.Name()))
 		}
 	}
-	switch len(names) {
-	case 0:
-		return highest, ""
-	case 1:
-		return highest, names[0]
-	case 2:
-		return highest, names[0] + " and " + names[1]
+	return highest, names
+}
+
+// mostNamed is the largest tie whose scenarios are named.
+const mostNamed = 2
+
+// where names the scenarios that share a figure, or counts them if they are many.
+func where(names []string) string {
+	if len(names) > mostNamed {
+		return fmt.Sprintf("each of %d scenarios", len(names))
 	}
-	return highest, fmt.Sprintf("%s and %d others", names[0], len(names)-1)
+	return strings.Join(names, " and in ")
 }

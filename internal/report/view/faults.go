@@ -17,7 +17,7 @@ type faultWords struct {
 // Happened describes the beginning and the end of a fault, as in "The power of n1 and n2 failed."
 func Happened(f check.Fault, nodes []string) (begin, end string) {
 	w := faultWords{nodes}
-	seen := Fault{Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links, direction: f.Direction, hit: f.Request}
+	seen := Fault{Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links, direction: f.Direction, hit: f.Request, how: f.How}
 	return upperFirst(w.happened(&seen), nodes...) + ".", upperFirst(w.isOver(&seen), nodes...) + "."
 }
 
@@ -49,10 +49,30 @@ func (w faultWords) phrase(f *Fault, tense int) string {
 	if !known {
 		return "the fault " + f.Name + [3]string{" began", " was active", " ended"}[tense]
 	}
+	if f.how != "" && tense != 2 {
+		return phrase[tense] + " by " + f.how + w.onLinksOf(f)
+	}
 	if len(f.Nodes) == 0 {
 		return strings.Replace(phrase[tense], "%", f.Target, 1)
 	}
 	return withAgreeingVerb(strings.Replace(phrase[tense], "%", list(f.Nodes), 1), f.Nodes)
+}
+
+// onLinksOf says where a fault acted, if all its links belong to one node or to one pair of nodes. Otherwise it returns "".
+func (w faultWords) onLinksOf(f *Fault) string {
+	if len(f.Links) == 0 {
+		return ""
+	}
+	common := slices.DeleteFunc(slices.Clone(w.nodes), func(node string) bool {
+		return slices.ContainsFunc(f.Links, func(link [2]string) bool { return !slices.Contains(link[:], node) })
+	})
+	switch len(common) {
+	case 0:
+		return ""
+	case 1:
+		return " on links of " + common[0]
+	}
+	return " between " + list(common)
 }
 
 // ofClients describes a fault that acts only on links of the clients; "" for any other.
@@ -64,6 +84,8 @@ func (w faultWords) ofClients(f *Fault, tense int) string {
 	switch {
 	case tense == 2:
 		return "the network between the clients and " + nodes + " was normal again"
+	case f.how != "":
+		return "the network between the clients and " + nodes + " was disturbed by " + f.how
 	case f.Kind != check.FaultPartition:
 		return "the network between the clients and " + nodes + " was disturbed"
 	case !slices.ContainsFunc(f.Links, func(link [2]string) bool { return link[0] == record.Clients }):

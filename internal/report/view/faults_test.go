@@ -20,3 +20,17 @@ func TestHappened_NamesClients(t *testing.T) {
 		}
 	}
 }
+
+func TestHappened_SaysHowTheNetworkWasDisturbed(t *testing.T) {
+	for want, links := range map[string][][2]string{
+		"The network was disturbed by a delay.":                            {{"n1", "n2"}, {"n2", "n3"}, {"n3", "n1"}},
+		"The network was disturbed by a delay on links of n2.":             {{"n1", "n2"}, {"n2", "n3"}},
+		"The network was disturbed by a delay between n1 and n2.":          {{"n1", "n2"}},
+		"The network between the clients and n1 was disturbed by a delay.": {{"clients", "n1"}},
+	} {
+		began, ended := Happened(check.Fault{Kind: "toxic", How: "a delay", Links: links}, []string{"n1", "n2", "n3"})
+		if began != want || strings.Contains(ended, "delay") {
+			t.Errorf("%q and %q, want %q and an end without the delay", began, ended, want)
+		}
+	}
+}

@@ -178,10 +178,10 @@ func (t narrator) failure(failed Check) string {
 		return op.Node + " gave an answer that contradicts earlier ones"
 	case failed.inWords():
 		return failed.withoutTime()
-	case failed.Node != "":
-		return "a rule was broken on " + failed.Node + ": " + failed.Property
+	case failed.Node != "" && !strings.Contains(failed.withoutTime(), failed.Node):
+		return fmt.Sprintf("the check %s failed on %s: %s", failed.Name, failed.Node, failed.withoutTime())
 	}
-	return "a rule was broken: " + failed.Property
+	return fmt.Sprintf("the check %s failed: %s", failed.Name, failed.withoutTime())
 }
 
 // focus returns the time around a failure. For lost writes, it goes from the first acknowledgement to the fault that explains the loss.

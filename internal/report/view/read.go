@@ -136,6 +136,7 @@ func (r *reader) fromResult() Run {
 		run.Faults = append(run.Faults, Fault{
 			Name: f.Name, Kind: f.Kind, Then: f.Then, Target: f.Target, Nodes: f.Nodes, Links: f.Links,
 			From: r.since(f.From), To: r.since(cmp.Or(f.To, max(x.End, f.From))), Effect: f.Effect, Details: f.OtherDetails(), direction: f.Direction, hit: f.Request,
+			how: f.How,
 		})
 	}
 	return run

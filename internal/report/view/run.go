@@ -135,6 +135,7 @@ type Fault struct {
 
 	Details []string `json:"details,omitempty"` // what exactly it did, besides Run.Files
 
+	how       string // see check.Fault.How
 	direction string // see check.Fault.Direction
 	hit       *request.Hit
 	carries   string // the identifier of a trail that its request is part of

@@ -18,7 +18,7 @@ upgrade-test: ## upgrade a cluster of each release under writes, and compare the
 	$(ROOMY) $(GO) test -vet=off -count=1 -v -timeout 20m -run '^(TestRolling|TestResults)$$' ./test/upgrade -releases $(if $(NEWEST),-newest) $(if $(OLDER),-older)
 
 .PHONY: cluster-test-output
-cluster-test-output: ## run make cluster-test, and check the shape of its output
+cluster-test-output: ## run make cluster-test, and check the shape of its output and the charts of its reports
 	@bash -o pipefail -c '$(MAKE) --no-print-directory cluster-test | scripts/cluster-test-output'
 
 .PHONY: hunt-test

@@ -31,15 +31,16 @@ func peakOf(s observe.Sample) int {
 	return int(peak)
 }
 
-// HeartbeatsBetween returns the mean rate to the peer that got the most heartbeats between two samples of one process, and the peak of
-// that process so far. The times of scrapes are inexact, so the rate is capped at the peak.
-func HeartbeatsBetween(first, last observe.Sample) (perSecond float64, peak int) {
-	seconds := float64(max(1, last.End()-first.End())) / 1e9
+// HeartbeatsBetween returns the heartbeats between two samples of one process, by the counter of each peer that got any, and the peak of
+// that process so far.
+func HeartbeatsBetween(first, last observe.Sample) (sent map[string]float64, peak int) {
+	sent = map[string]float64{}
 	for _, key := range heartbeatCounters([]observe.Sample{last}) {
-		perSecond = max(perSecond, (last.Series[key]-first.Series[key])/seconds)
+		if n := last.Series[key] - first.Series[key]; n > 0 {
+			sent[key] = n
+		}
 	}
-	peak = peakOf(last)
-	return min(perSecond, float64(peak)), peak
+	return sent, peakOf(last)
 }
 
 // AtProcessStart returns the sample that a process would have given when it started: all its counters were 0.

@@ -40,6 +40,9 @@ func (r *reader) messages() {
 	if err := runfolder.Each(r.folder, runfolder.OlderMessagesFile, w.add); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		r.run.missing("The older messages between the nodes are missing: %v.", err)
 	}
+	if len(w.kept) > 0 { // the record was rotated, perhaps more than once
+		r.heartbeatRecord.lacksStart = true
+	}
 	err := runfolder.Each(r.folder, runfolder.MessagesFile, w.add)
 	if errors.Is(err, fs.ErrNotExist) {
 		r.run.missing("The messages between the nodes were not recorded.")
@@ -99,7 +102,9 @@ func (w *window) add(e event.Event) {
 	switch e.Kind {
 	case runfolder.MessagesPaused:
 		w.paused = true
+		w.heartbeatRecord.noteGap()
 	case event.Lost:
+		w.heartbeatRecord.noteGap()
 		var detail event.LostDetail
 		if json.Unmarshal(e.Detail, &detail) == nil {
 			w.lost += int(detail.Count)
@@ -115,6 +120,7 @@ func (w *window) add(e event.Event) {
 			return
 		}
 		m := w.message(e, detail)
+		w.heartbeatRecord.add(m)
 		m.Fields = w.shared(m)
 		m.Delay = w.delays[m.Call+detail.Kind]
 		delete(w.delays, m.Call+detail.Kind)

@@ -36,7 +36,6 @@ func Read(dir string) (*Run, error) {
 	r.commands()
 	r.run.dateLoss()
 	r.nodes()
-	r.heartbeats()
 	words := faultWords{r.run.nodeIDs()}
 	for i := range r.run.Faults {
 		f := &r.run.Faults[i]
@@ -56,6 +55,7 @@ func Read(dir string) (*Run, error) {
 	r.run.Focus = tell.focus(failed)
 	r.run.Lost, r.run.Contradiction = r.lostWrites(), r.run.contradiction()
 	r.messages()
+	r.heartbeats()
 	if failed != nil {
 		first := *failed
 		i := slices.IndexFunc(r.run.Checks, func(c Check) bool { return c.Name == first.Name && c.Summary == first.Summary })
@@ -84,6 +84,8 @@ type reader struct {
 	course runfolder.Course
 	run    Run
 	lives  lives
+
+	heartbeatRecord heartbeatRecord
 }
 
 func (r *Run) missing(format string, args ...any) {

@@ -45,6 +45,23 @@ func TestRead(t *testing.T) {
 	}
 }
 
+// TestRead_MeasuresTheWriteGapOfAnOldRun reads a result that was written before the figure existed.
+func TestRead_MeasuresTheWriteGapOfAnOldRun(t *testing.T) {
+	run, err := Read("testdata/lost-write")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var slowest time.Duration // its writes follow each other, and all are acknowledged
+	for _, op := range run.Operations {
+		if op.Kind.Write() {
+			slowest = max(slowest, op.Return-op.Call)
+		}
+	}
+	if got := run.Figures.WriteGap; got == 0 || got != slowest {
+		t.Errorf("the longest time without a write is %v, want %v", got, slowest)
+	}
+}
+
 func TestRead_WithoutResult(t *testing.T) {
 	if _, err := Read(t.TempDir()); !errors.Is(err, ErrNoRun) {
 		t.Errorf("error %v, want %v", err, ErrNoRun)

@@ -10,7 +10,7 @@ import (
 
 func TestWrite_SaysWhatACheckSaw(t *testing.T) {
 	const saw = "n1 sent 19 heartbeats to n2 within one second"
-	text := reportText(t, nil, nil, check.Finding{Check: "heartbeat-rate", Verdict: check.Fail, When: at(2), Node: "n1", Summary: saw})
+	text := reportText(t, nil, nil, check.Finding{Check: "heartbeat-rate", Verdict: check.Fail, When: at(2), Node: "n1", Summary: "+2.000s " + saw})
 	if want := "2.00 s The check heartbeat-rate failed: " + saw + "."; !strings.Contains(text, want) {
 		t.Errorf("want %q in: %.900s", want, text)
 	}

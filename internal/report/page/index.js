@@ -8,7 +8,7 @@ search.hidden = false;
 search.addEventListener("input", () => {
   const words = search.value.toLowerCase().split(/\s+/);
   for (const row of rows) {
-    const text = row.cells[0].textContent?.toLowerCase() ?? "";
+    const text = [...row.querySelectorAll(".name, .words")].map((cell) => cell.textContent).join(" ").toLowerCase();
     row.hidden = !words.every((word) => text.includes(word));
   }
   for (const section of form.querySelectorAll("tbody")) section.hidden = !section.querySelector("tr[id]:not([hidden])");

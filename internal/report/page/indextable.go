@@ -135,10 +135,11 @@ func (c column) standingOut(ranked []*row, expectsFailure bool) []*row {
 
 // Width returns the number of cells in a row.
 func (t *table) Width() int {
+	const nameAndWords = 2
 	if t.HasStrips {
-		return len(t.Columns) + 2
+		return nameAndWords + len(t.Columns) + 1
 	}
-	return len(t.Columns) + 1
+	return nameAndWords + len(t.Columns)
 }
 
 // rules returns the style that sorts and filters the table by its radio buttons, so that it needs no script.

@@ -139,7 +139,7 @@ func TestWriteIndex(t *testing.T) {
 	rest := b.String()
 	for _, want := range []string{
 		"1 failed, 1 unknown, 1 passed", `<header class="fail">`, `<a href="cut/report.html">cut</a>`, "n1 lost a write.", "harness run cut --seed 17",
-		"&lt;broken&gt;", "The harness failed", "harness run broken --seed 18", `<a href="steady/report.html">steady</a>`, "3 nodes served", "4.2 s",
+		"&lt;broken&gt;", "The harness failed", "harness run broken --seed 18", `<a href="steady/report.html">steady</a>`, "4.2 s", "3 nodes served",
 	} {
 		_, after, found := strings.Cut(rest, want)
 		if !found {

@@ -115,24 +115,29 @@ func (t *table) head(part int) string {
 	return above + "\n" + below + "\n"
 }
 
-// row returns what follows the verdict. A remark that does not fit gets a line of its own.
+// row returns what follows the verdict. The remarks that do not fit get a line of their own.
 func (t *table) row(r runfolder.Result) string {
 	text := fmt.Sprintf(" %-*s %5.1fs", t.nameWidth, r.Name(), r.Seconds)
 	for _, c := range columns() {
 		text += c.pad(c.cell(r))
 	}
-	remark := t.remark(r)
-	switch {
-	case remark == "":
-		return text
-	case verdictWidth+utf8.RuneCountInString(text+"  "+remark) > tableWidth:
-		return text + "\n      " + remark
+	remarks := t.remarks(r)
+	for fitting := len(remarks); fitting > 0; fitting-- {
+		longer := text + "  " + oneLine(strings.Join(remarks[:fitting], "; "))
+		if verdictWidth+utf8.RuneCountInString(longer) <= tableWidth {
+			text = longer
+			remarks = remarks[fitting:]
+			break
+		}
 	}
-	return text + "  " + remark
+	if len(remarks) > 0 {
+		text += "\n      " + oneLine(strings.Join(remarks, "; "))
+	}
+	return text
 }
 
-// remark returns what the columns do not say about a result.
-func (t *table) remark(r runfolder.Result) string {
+// remarks returns what the columns do not say about a result.
+func (t *table) remarks(r runfolder.Result) []string {
 	var words []string
 	if r.Verdict == check.Pass {
 		words = remarksOnPass(r)
@@ -142,7 +147,7 @@ func (t *table) remark(r runfolder.Result) string {
 	if r.Try > 1 && r.Seed != t.seed {
 		words = append(words, fmt.Sprintf("seed %d", r.Seed))
 	}
-	return oneLine(strings.Join(words, "; "))
+	return words
 }
 
 // remarksOnPass returns the check that caught an expected failure, or else the rest of the summary beside the figures.

@@ -44,7 +44,7 @@ func TestTabulate_ShowsFiguresInColumnsAndTheSeedOnce(t *testing.T) {
 	retried := raftResult("retried")
 	retried.Try = 2
 	retried.Seed = 8
-	retried.Summary += "; a note, on try 2"
+	retried.Summary += "; a note that fills its row, on try 2"
 	eventsOnly := runfolder.Result{Scenario: "events-only", Verdict: check.Pass, Churn: &churn.Churn{}, Summary: "0 leader changes"}
 	long := strings.Repeat("long ", 12) + "reason"
 	broken := runfolder.Result{Scenario: "broken", Verdict: check.Fail, Summary: long, Again: "harness run broken"}
@@ -54,7 +54,8 @@ func TestTabulate_ShowsFiguresInColumnsAndTheSeedOnce(t *testing.T) {
 seed 7                       heartbeats            election   without   without
 verdict scenario       time    a second   commits     churn  a leader   a write
 pass    a              4.0s           9       100         3   2.000 s   2.100 s
-pass    retried        4.0s           9       100         3   2.000 s   2.100 s  a note; on try 2; seed 8
+pass    retried        4.0s           9       100         3   2.000 s   2.100 s  a note that fills its row; on try 2
+      seed 8
 pass    events-only    0.0s           -         -         0       0 s         -
 fail    broken         0.0s           -         -         -         -         -
       ` + long + `

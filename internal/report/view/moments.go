@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -178,11 +179,16 @@ func (t narrator) failure(failed Check) string {
 		return op.Node + " gave an answer that contradicts earlier ones"
 	case failed.inWords():
 		return failed.withoutTime()
-	case failed.Node != "" && !strings.Contains(failed.withoutTime(), failed.Node):
-		return fmt.Sprintf("the check %s failed on %s: %s", failed.Name, failed.Node, failed.withoutTime())
 	}
-	return fmt.Sprintf("the check %s failed: %s", failed.Name, failed.withoutTime())
+	saw := leadingTime.ReplaceAllString(failed.withoutTime(), "")
+	if !strings.Contains(saw, failed.Node) {
+		return fmt.Sprintf("the check %s failed on %s: %s", failed.Name, failed.Node, saw)
+	}
+	return fmt.Sprintf("the check %s failed: %s", failed.Name, saw)
 }
+
+// leadingTime matches the time with which a check quotes an event, as in "+2.857s n2 voted".
+var leadingTime = regexp.MustCompile(`^[+-]\d+\.\d+s `)
 
 // focus returns the time around a failure. For lost writes, it goes from the first acknowledgement to the fault that explains the loss.
 func (t narrator) focus(failed *Check) *Range {

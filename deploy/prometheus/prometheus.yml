@@ -10,6 +10,7 @@ global:
 
 rule_files: [rules.yml]
 
+# scripts/watch appends jobs for nodes that were started by hand, so this list comes last.
 scrape_configs:
   # Each run of the harness is one target. It labels the metrics of its clusters itself.
   - job_name: scenarios

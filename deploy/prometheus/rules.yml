@@ -4,6 +4,9 @@
 # fsync, half of it for a late timer. Nodes need the target labels job="raft",
 # cluster and node; chaosproxy needs cluster. `make up` sets them.
 #
+# A scenario causes its faults on purpose, and the harness judges it. So the rules
+# leave out the series with the label harness_scenario. Scenarios have no "up".
+#
 # The rules work with scrape intervals from 1 s to 60 s. A rate needs two samples,
 # so "rate(x[1m]) or rate(x[3m])" looks further back if a minute has only one.
 # One sample can outlast a "for", so idelta asks for the one before it, too.
@@ -42,7 +45,7 @@ groups:
 
       # A node that service discovery has dropped has no "up", but its leader misses it.
       - alert: RaftMemberSilent
-        expr: raft_peer_contact_age_seconds > 30
+        expr: raft_peer_contact_age_seconds{harness_scenario=""} > 30
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.peer }} of {{ $labels.cluster }} does not answer its leader {{ $labels.node }}."
@@ -55,27 +58,29 @@ groups:
           summary: "All nodes of {{ $labels.cluster }} have left service discovery."
 
       - alert: RaftLinesDropped
-        expr: increase(raftnode_dropped_lines_total[5m]) > 0
+        expr: increase(raftnode_dropped_lines_total{harness_scenario=""}[5m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.cluster }} drops lines of its {{ $labels.output }}."
 
       - alert: RaftNodeRestarted
-        expr: changes(process_start_time_seconds{job="raft"}[5m]) > 0
+        expr: changes(process_start_time_seconds{job="raft",harness_scenario=""}[5m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.cluster }} restarted within the last 5 minutes."
 
       # Elections
       - alert: RaftManyElections
-        expr: max by (cluster) (raft_term) - min_over_time(max by (cluster) (raft_term)[5m:5s]) >= 5
+        expr: max by (cluster) (raft_term{harness_scenario=""}) - min_over_time(max by (cluster) (raft_term)[5m:5s]) >= 5
         labels: {severity: warning}
         annotations:
           summary: "The term of {{ $labels.cluster }} rose by {{ $value }} in 5 minutes."
 
       # With pre-votes, a node that cannot win does not raise the term.
       - alert: RaftNodeStartsElections
-        expr: max by (cluster, node, reason) (increase(raft_elections_started_total[1m]) or increase(raft_elections_started_total[3m]) / 3) >= 5
+        expr: >-
+          max by (cluster, node, reason) (increase(raft_elections_started_total{harness_scenario=""}[1m])
+          or increase(raft_elections_started_total{harness_scenario=""}[3m]) / 3) >= 5
         for: 15s
         labels: {severity: warning}
         annotations:
@@ -84,7 +89,8 @@ groups:
       - alert: RaftTimersLate
         expr: >-
           histogram_quantile(0.99, sum by (cluster, node, le)
-          (rate(raft_timer_lateness_seconds_bucket[1m]) or rate(raft_timer_lateness_seconds_bucket[3m]))) > 0.3
+          (rate(raft_timer_lateness_seconds_bucket{harness_scenario=""}[1m])
+          or rate(raft_timer_lateness_seconds_bucket{harness_scenario=""}[3m]))) > 0.3
         for: 15s
         labels: {severity: warning}
         annotations:
@@ -93,7 +99,7 @@ groups:
       # Writes
       - alert: RaftCommitStalled
         expr: >-
-          max by (cluster) ((raft_last_log_index - raft_commit_index) and on (cluster, node) (raft_role{role="leader"} == 1)
+          max by (cluster) ((raft_last_log_index{harness_scenario=""} - raft_commit_index) and on (cluster, node) (raft_role{role="leader"} == 1)
           and idelta(raft_commit_index[3m]) == 0 and raft_last_log_index - idelta(raft_last_log_index[3m]) > raft_commit_index) > 0
           and max by (cluster) (raft_commit_index) == max by (cluster) (raft_commit_index offset 10s)
         for: 15s
@@ -104,14 +110,15 @@ groups:
       - alert: RaftOverloaded
         expr: >-
           sum by (cluster, node)
-          (increase(raft_proposals_total{result="overloaded"}[1m]) or increase(raft_proposals_total{result="overloaded"}[3m])) > 0
+          (increase(raft_proposals_total{result="overloaded",harness_scenario=""}[1m])
+          or increase(raft_proposals_total{result="overloaded",harness_scenario=""}[3m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.cluster }} refuses writes, because too many are uncommitted."
 
       - alert: RaftFollowerLags
         expr: >-
-          raft_last_log_index - on (cluster, node) group_right () raft_peer_match_index > 10000
+          raft_last_log_index{harness_scenario=""} - on (cluster, node) group_right () raft_peer_match_index > 10000
           and (raft_last_log_index - idelta(raft_last_log_index[3m]))
           - on (cluster, node) group_right () (raft_peer_match_index - idelta(raft_peer_match_index[3m])) > 10000
         for: 30s
@@ -122,14 +129,15 @@ groups:
       - alert: RaftDiskSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, node, le)
-          (rate(raft_storage_fsync_duration_seconds_bucket[1m]) or rate(raft_storage_fsync_duration_seconds_bucket[3m]))) > 0.06
+          (rate(raft_storage_fsync_duration_seconds_bucket{harness_scenario=""}[1m])
+          or rate(raft_storage_fsync_duration_seconds_bucket{harness_scenario=""}[3m]))) > 0.06
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: "An fsync of {{ $labels.node }} in {{ $labels.cluster }} takes {{ $value | humanizeDuration }} (p99)."
 
       - alert: RaftDiskHangs
-        expr: raft_disk_hangs == 1
+        expr: raft_disk_hangs{harness_scenario=""} == 1
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.node }} in {{ $labels.cluster }} finishes no write."
@@ -137,28 +145,28 @@ groups:
       # For releases without raft_disk_full, this assumes the default --min-free-bytes.
       - alert: RaftDiskFull
         expr: >-
-          raft_disk_full == 1
-          or (raft_storage_free_bytes - raft_snapshot_size_bytes or raft_storage_free_bytes) < 16 * 2^20 unless raft_disk_full
+          raft_disk_full{harness_scenario=""} == 1
+          or (raft_storage_free_bytes{harness_scenario=""} - raft_snapshot_size_bytes or raft_storage_free_bytes{harness_scenario=""}) < 16 * 2^20 unless raft_disk_full
         for: 15s
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.node }} in {{ $labels.cluster }} is so full that the node refuses writes."
 
       - alert: RaftSecondCluster
-        expr: raft_foreign_peers > 0
+        expr: raft_foreign_peers{harness_scenario=""} > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.cluster }} has met a second cluster."
 
       # Bugs: none of these may ever fire.
       - alert: RaftTwoLeadersInOneTerm
-        expr: count_values by (cluster) ("term", raft_last_won_term > 0) > 1
+        expr: count_values by (cluster) ("term", raft_last_won_term{harness_scenario=""} > 0) > 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} nodes of {{ $labels.cluster }} won the election of term {{ $labels.term }}."
 
       - alert: RaftAppliedUncommitted
-        expr: raft_applied_index > raft_commit_index
+        expr: raft_applied_index{harness_scenario=""} > raft_commit_index
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.cluster }} applied entry {{ $value }}, which is not committed."
@@ -167,10 +175,10 @@ groups:
       # ten heartbeats each. Both samples must be of the same process.
       - alert: RaftHeartbeatLimitExceeded
         expr: >-
-          (raft_heartbeats_sent_total - raft_heartbeats_sent_total offset 5s)
+          (raft_heartbeats_sent_total{harness_scenario=""} - raft_heartbeats_sent_total offset 5s)
           - on (cluster, node) group_left () 10 * ceil(raft_monotonic_seconds - raft_monotonic_seconds offset 5s) > 0
           and on (cluster, node) process_start_time_seconds{job="raft"} == process_start_time_seconds{job="raft"} offset 5s
-          or (raft_heartbeats_sent_total - raft_heartbeats_sent_total offset 1m)
+          or (raft_heartbeats_sent_total{harness_scenario=""} - raft_heartbeats_sent_total offset 1m)
           - on (cluster, node) group_left () 10 * ceil(raft_monotonic_seconds - raft_monotonic_seconds offset 1m) > 0
           and on (cluster, node) process_start_time_seconds{job="raft"} == process_start_time_seconds{job="raft"} offset 1m
         labels: {severity: critical}
@@ -181,10 +189,10 @@ groups:
       # the node at different times, which only a long range evens out.
       - alert: RaftHeartbeatsUncounted
         expr: >-
-          (label_replace(label_replace(rate(chaosproxy_witness_heartbeats_total[1m]),
+          (label_replace(label_replace(rate(chaosproxy_witness_heartbeats_total{harness_scenario=""}[1m]),
           "node", "$1", "link", "(.+)->.+"), "peer", "$1", "link", ".+->(.+)")
           - on (cluster, node, peer) rate(raft_heartbeats_sent_total[1m])
-          or label_replace(label_replace(rate(chaosproxy_witness_heartbeats_total[15m]),
+          or label_replace(label_replace(rate(chaosproxy_witness_heartbeats_total{harness_scenario=""}[15m]),
           "node", "$1", "link", "(.+)->.+"), "peer", "$1", "link", ".+->(.+)")
           - on (cluster, node, peer) rate(raft_heartbeats_sent_total[15m])) > 1
         for: 1m
@@ -193,7 +201,7 @@ groups:
           summary: "{{ $labels.node }} of {{ $labels.cluster }} sends {{ $labels.peer }} more heartbeats than it counts."
 
       - alert: RaftRuleBroken
-        expr: sum by (cluster, rule) (increase(chaosproxy_witness_violations_total[5m])) > 0
+        expr: sum by (cluster, rule) (increase(chaosproxy_witness_violations_total{harness_scenario=""}[5m])) > 0
         labels: {severity: critical}
         annotations:
           summary: "The proxy saw a message in {{ $labels.cluster }} that breaks the rule {{ $labels.rule }}."

@@ -60,6 +60,7 @@ func (s *Launcher) Run(ctx context.Context, out io.Writer) (check.Verdict, error
 		where = WriteIndex(run, folder, results, screen)
 	}
 	s.adviseOnKnown(results, screen)
+	s.warnOfGaps(screen)
 	screen.Skipped(s.Skipped + len(s.Scenarios) - len(results))
 	return Verdict(results), errors.Join(err, pageErr, Summarize(folder, where, results, run.Took, screen), screen.Err())
 }

@@ -147,4 +147,5 @@ func (r *run) endLoad() {
 		r.stage.Load.Stop()
 	}
 	r.record.Update(r.stage.Cluster, func(s *runfolder.State) { s.End = cmp.Or(s.End, record.Monotonic()) })
+	r.watch.loadEnded()
 }

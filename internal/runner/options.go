@@ -110,3 +110,9 @@ type Observer interface {
 	Progress(Progress)   // is called at each step, and five times a second
 	Close()              // is called before the nodes end
 }
+
+// LoadObserver is an [Observer] that needs to know when the load ends, which is where the figures of a run end.
+type LoadObserver interface {
+	Observer
+	LoadEnded() // may be called more than once
+}

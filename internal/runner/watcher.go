@@ -209,6 +209,16 @@ func (w *watcher) observe(l Live) error {
 	return nil
 }
 
+// loadEnded tells a [LoadObserver] that the load has ended.
+func (w *watcher) loadEnded() {
+	w.mu.Lock()
+	o, ok := w.observer.(LoadObserver)
+	w.mu.Unlock()
+	if ok {
+		o.LoadEnded()
+	}
+}
+
 // unobserve closes the observer. Call it before the nodes end. It may be called more than once.
 func (w *watcher) unobserve() {
 	w.mu.Lock()

@@ -12,7 +12,7 @@ import (
 )
 
 // targetLabels are added by Prometheus, not exported by a node (prometheus/prometheus.yml).
-var targetLabels = []string{"job", "instance", "cluster", "node"}
+var targetLabels = []string{"harness_scenario", "job", "instance", "cluster", "node"}
 
 // readExpressions returns every expression of the dashboards and of the alerts.
 func readExpressions(t *testing.T) []query {
@@ -36,6 +36,8 @@ func TestExpressionsFitWhatAClusterExports(t *testing.T) {
 	exported := scrapeCluster(t)
 	exported["up"] = metric{kind: gauge}              // Prometheus adds it
 	exported["harness_node_up"] = metric{kind: gauge} // a run of scenarios adds it
+	exported["harness_elections_total"] = metric{kind: counter}
+	exported["harness_leader_changes_total"] = metric{kind: counter}
 	for _, a := range readExpressions(t) {
 		expr, err := parse(a.expr)
 		if err != nil {

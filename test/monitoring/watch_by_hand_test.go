@@ -39,6 +39,34 @@ func TestWatch_ScrapesNamedNodesWithTLSAndToken(t *testing.T) {
 	s.await("the node's term", func() bool { return len(s.now(`raft_term{job="raft", cluster="by-hand", node="a"} == 7`)) == 1 })
 }
 
+// fakeStatus returns a script that stands in for raftnode status --json.
+func fakeStatus(nodes string) string {
+	return "#!/bin/sh\necho '{\"cluster\":\"c\",\"nodes\":[" + nodes + "]}'\nexit 1\n"
+}
+
+func TestWatch_FollowsALaterClusterAndItsMembers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("Prometheus begins to scrape only after 5 s")
+	}
+	findPrometheus(t)
+	t.Parallel()
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "raft_term 7") }))
+	defer node.Close()
+	root, programs := layOut(t, nil), t.TempDir()
+	if err := os.RemoveAll(filepath.Join(root, ".up")); err != nil {
+		t.Fatal(err)
+	}
+	putExecutables(t, programs, map[string]string{"raftnode": "#!/bin/sh\nexec sh \"$0.status\"\n", "raftnode.status": "exit 1\n"})
+	s := startWatch(t, root, "BIN="+programs)
+	for _, member := range []string{"n1", "added"} {
+		putExecutables(t, programs, map[string]string{"raftnode.status": fakeStatus(fmt.Sprintf(`{"id":%q,"url":%q}`, member, node.URL))})
+		s.await(member+" to be the only node", func() bool {
+			terms := s.now(`raft_term{job="raft", cluster="by-hand"}`)
+			return len(terms) == 1 && terms[0].labels["node"] == member
+		})
+	}
+}
+
 func TestWatch_ChoosesTargetsByHand(t *testing.T) {
 	root := layOut(t, nil)
 	if err := os.RemoveAll(filepath.Join(root, ".up")); err != nil {
@@ -46,13 +74,15 @@ func TestWatch_ChoosesTargetsByHand(t *testing.T) {
 	}
 	programs := t.TempDir()
 	putExecutables(t, programs, map[string]string{
-		"prometheus": "#!/bin/sh\ncat \"$2\"\n",
+		"prometheus": "#!/bin/sh\ncat \"${2%/*}\"/../../by-hand/*\n",
 		"chaosproxy": "#!/bin/sh\n",
-		"raftnode":   "#!/bin/sh\nprintf 'NODE  ROLE\\nn1    follower\\nn2    no answer\\n\\nn2 does not answer\\n'\nexit 1\n",
+		"raftnode":   fakeStatus(`{"id":"n1","url":"http://127.0.0.1:8101"},{"id":"n2","address":"127.0.0.1:7102","error":"no answer"}`),
 	})
 	for variable, want := range map[string]string{
 		"NODES=":                   "It scrapes n1=127.0.0.1:8101,n2=127.0.0.1:8102 and the proxy at 127.0.0.1:8474.",
-		"NODES=a=[::1]:1,b=host:2": "{targets: ['[::1]:1'], labels: {cluster: by-hand, node: 'a'}}",
+		"NODES=a=[::1]:1,b=host:2": `{"targets": ["[::1]:1"], "labels": {"cluster": "by-hand", "node": "a"}}`,
+		"NODES=a=host:1":           "It scrapes a=host:1.",
+		"NODES=n2=host:2":          "It scrapes n1=127.0.0.1:8101,n2=host:2.",
 		"NODES=127.0.0.1:8101":     "give each node's id",
 		"PROXY_API=8474":           "give the HOST:PORT",
 		"RAFTNODE_TLS_CA=none":     "correct RAFTNODE_TLS_CA",

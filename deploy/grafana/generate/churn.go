@@ -9,11 +9,16 @@ func hasBeenLed(offset string) string { return highest("raft_last_log_index", of
 
 // leaderChanges counts the elections that were won in the chosen time, apart from the first.
 func leaderChanges() string {
+	return countedByHarness("harness_leader_changes_total") + " or " + scrapedLeaderChanges()
+}
+
+// scrapedLeaderChanges counts them from the nodes' metrics.
+func scrapedLeaderChanges() string {
 	wins := func(offset string) string {
 		return lastKnown(inCluster("raft_elections_finished_total", `kind="vote"`, `outcome="won"`), "1h", offset)
 	}
 	// A new cluster can take the name of an old one. Its first win then looks like a counter after a restart, but is not of a later term.
-	isLaterTerm := highest("raft_last_won_term", "") + " > " + highest("raft_last_won_term", stepBefore)
+	isLaterTerm := highestOfPresent("raft_last_won_term", "") + " > " + highestOfPresent("raft_last_won_term", stepBefore)
 	inStep := fmt.Sprintf("(sum(%s) and %s and %s) or 0 * %s", riseInStep(wins), isLaterTerm, hasBeenLed(stepBefore), highest("raft_term", ""))
 	return sumOfSteps(inStep)
 }
@@ -22,7 +27,8 @@ func leaderChanges() string {
 // be won in the next.
 func electionsWithoutWinner() string {
 	terms := fmt.Sprintf("(%s and %s) or 0 * %s", electionsInStep(), hasBeenLed(stepBefore), highest("raft_term", ""))
-	return fmt.Sprintf("clamp_min(%s - %s, 0)", sumOfSteps(terms), leaderChanges())
+	ofScenario := countedByHarness("harness_elections_total") + " - " + countedByHarness("harness_leader_changes_total")
+	return fmt.Sprintf("clamp_min(%s or %s - %s, 0)", ofScenario, sumOfSteps(terms), scrapedLeaderChanges())
 }
 
 // longestWithoutLeader returns the longest row of steps without a leader, in seconds. A cluster that nobody scrapes any more has ended,

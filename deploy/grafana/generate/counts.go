@@ -18,14 +18,40 @@ func highest(metric, offset string) string {
 	return fmt.Sprintf("(max(%s) or max(%s))", lastKnown(selector, "5m", offset), lastKnown(selector, "1d", offset))
 }
 
+// listed has a value for each node that belongs to the cluster, also if it is down.
+func listed(over func(selector string) string) string {
+	return fmt.Sprintf("(%s or %s)", over(inCluster("up", `job="raft"`)), over(inCluster("harness_node_up")))
+}
+
+// highestOfPresent is like highest, but without the nodes that left the cluster before the previous point. They may be of an earlier
+// cluster with the same name, and their terms would hide those of the present one.
+func highestOfPresent(metric, offset string) string {
+	earlier := listed(func(selector string) string { return lastKnown(selector, "1d", "") })
+	present := listed(func(selector string) string { return selector + " or " + lastKnown(selector, "$__interval", "") })
+	within := func(time string) string {
+		return fmt.Sprintf("max(%s unless on (node) (%s unless on (node) %s))", lastKnown(inCluster(metric), time, offset), earlier, present)
+	}
+	return fmt.Sprintf("(%s or %s)", within("5m"), within("1d"))
+}
+
+// countedByHarness returns how much a counter of the harness rose in the chosen time. Each run of a scenario has its own series, which
+// begins at 0. Other clusters have none.
+func countedByHarness(metric string) string {
+	last := lastKnown(inCluster(metric), "$__range", "")
+	return fmt.Sprintf("sum(%[1]s - %[2]s or %[1]s)", last, lastKnown(inCluster(metric), "1d", " offset $__range"))
+}
+
 // electionsInStep returns the number of elections since the previous point. Each election begins a term, and unlike a counter, the term
 // survives a restart. It falls only if a new cluster takes the name of an old one.
 func electionsInStep() string {
-	return fmt.Sprintf("clamp_min(%s - %s, 0)", highest("raft_term", ""), highest("raft_term", stepBefore))
+	return fmt.Sprintf("clamp_min(%s - %s, 0)", highestOfPresent("raft_term", ""), highestOfPresent("raft_term", stepBefore))
 }
 
 // electionsInRange returns the number of elections in the time that the user has chosen.
-func electionsInRange() string { return sumOfSteps(electionsInStep()) }
+func electionsInRange() string {
+	inStep := fmt.Sprintf("%s or 0 * %s", electionsInStep(), highest("raft_term", ""))
+	return countedByHarness("harness_elections_total") + " or " + sumOfSteps(inStep)
+}
 
 // eachStep evaluates an expression at each point of the chosen time.
 const eachStep = "[$__range:$__interval]"

@@ -33,7 +33,7 @@ func causes() []panel {
 		},
 		{
 			title: "Elections without a winner", unit: units.NoUnit, width: 6, height: 3, drawing: number,
-			description: "Terms in the chosen time that nobody won, since the cluster's first leader. A winner that ends before the next scrape is not seen.",
+			description: "Terms in the chosen time that nobody won, since the cluster's first leader. Outside of scenarios, a winner that ends before the next scrape is not seen.",
 			queries:     []query{{electionsWithoutWinner(), "without a winner"}},
 		},
 		{

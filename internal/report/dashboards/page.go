@@ -1,16 +1,15 @@
 package dashboards
 
 import (
-	"bufio"
-	"bytes"
 	"context"
-	"fmt"
+	"crypto/rand"
 	"net/http"
 	"net/url"
 	"strings"
 	"sync"
 	"time"
 
+	"whitewater/internal/evidence/churn"
 	"whitewater/internal/evidence/observe"
 )
 
@@ -22,42 +21,47 @@ const (
 
 	// nodeUp stands in for Prometheus's own series "up". That one would raise an alert for each cluster whose scenario is over.
 	nodeUp = "harness_node_up"
+
+	// These two count since the cluster's first leader. Scrapes of the nodes miss a leader that ends within a second.
+	electionsTotal     = "harness_elections_total"
+	leaderChangesTotal = "harness_leader_changes_total"
 )
 
-// Cluster is the cluster of one scenario.
+// Cluster is the cluster of one run of a scenario.
 type Cluster struct {
 	Name  string
 	Proxy *observe.Target         // nil: it has none
 	Nodes func() []observe.Target // those that have been started; one that is down or frozen has no URL
+	// Churn returns the elections so far, or nil if they are not known. It may be nil.
+	Churn func() *churn.Churn
 
-	mu       sync.Mutex        // guards the fields below
-	pages    map[string][]byte // the last one of each process, with its labels; the proxy has the name ""
-	fetching map[string]bool
+	mu        sync.Mutex          // guards the fields below
+	processes map[string]*process // the proxy has the name ""
+	run       string              // tells the counts of this run from those of an earlier one
 }
 
-// ProxyMetrics returns those that the dashboards and the alerts use. The proxy has many more for each link.
-func ProxyMetrics() []string {
-	return []string{
-		"chaosproxy_faults_active", "chaosproxy_frames_affected_total", "chaosproxy_frames_total", "chaosproxy_injected_delay_seconds",
-		"chaosproxy_witness_heartbeats_total", "chaosproxy_witness_violations_total",
-	}
+// process is a node or the proxy.
+type process struct {
+	labels     string
+	isRunning  bool
+	isFetching bool
+	samples    []sample // of its last page
+	used       usedSeries
 }
 
 // gather fetches the pages of all processes at the same time. On a busy host, a process may answer too late. Then its last page stands
 // in, because a gap would show a cluster without a leader.
-func gather(client *http.Client, clusters []*Cluster) (pages [][]byte) {
+func gather(client *http.Client, clusters []*Cluster) (page []byte) {
 	var fetches sync.WaitGroup
 	for _, c := range clusters {
 		if c.Proxy != nil {
-			proxy := *c.Proxy
-			proxy.URL += "?" + url.Values{"name[]": ProxyMetrics()}.Encode()
-			c.refresh(&fetches, client, proxy, labelsOf("chaosproxy", c.Name, c.Name))
+			c.refresh(&fetches, client, *c.Proxy, ProxyMetrics(), labelsOf("chaosproxy", c.Name, c.Name))
 		}
 		for _, node := range c.Nodes() {
 			// The instance has no port, so that the next run of the scenario continues the same series.
 			labels := labelsOf("raft", c.Name, c.Name+"/"+node.Node) + ",node=" + quote(node.Node)
-			pages = append(pages, upPage(labels, node.URL != ""))
-			c.refresh(&fetches, client, node, labels)
+			page = appendUp(page, labels, node.URL != "")
+			c.refresh(&fetches, client, node, nodeMetrics(), labels)
 		}
 	}
 	fetched := make(chan struct{})
@@ -67,62 +71,84 @@ func gather(client *http.Client, clusters []*Cluster) (pages [][]byte) {
 	}()
 	await(context.Background(), fetched, answerTime)
 	for _, c := range clusters {
-		c.mu.Lock()
-		for _, page := range c.pages {
-			pages = append(pages, page)
-		}
-		c.mu.Unlock()
+		page = c.appendPage(page)
 	}
-	return pages
+	return page
 }
 
 // refresh begins to fetch the page of a process, unless that is under way. It forgets the page of one that is not running.
-func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target observe.Target, labels string) {
+func (c *Cluster) refresh(fetches *sync.WaitGroup, client *http.Client, target observe.Target, metrics []string, labels string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.pages == nil {
-		c.pages = map[string][]byte{}
-		c.fetching = map[string]bool{}
+	if c.processes == nil {
+		c.processes = map[string]*process{}
+		c.run = rand.Text()
 	}
-	if target.URL == "" {
-		delete(c.pages, target.Node)
+	p := c.processes[target.Node]
+	if p == nil {
+		p = &process{labels: labels, used: usedSeries{}}
+		c.processes[target.Node] = p
+	}
+	p.isRunning = target.URL != ""
+	if !p.isRunning {
+		p.samples = nil
 		return
 	}
-	if c.fetching[target.Node] {
+	if p.isFetching {
 		return
 	}
-	c.fetching[target.Node] = true
+	p.isFetching = true
 	fetches.Go(func() {
-		page := fetch(client, target, labels)
+		samples := fetch(client, target, metrics)
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		c.pages[target.Node] = page
-		c.fetching[target.Node] = false
+		p.isFetching = false
+		if p.isRunning {
+			p.samples = samples
+		}
 	})
 }
 
+func (c *Cluster) appendPage(page []byte) []byte {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, p := range c.processes {
+		page = p.used.appendPage(page, p.samples, p.labels)
+	}
+	if c.Churn == nil {
+		return page
+	}
+	counts := c.Churn()
+	if counts == nil {
+		return page
+	}
+	labels := labelsOf("harness", c.Name, c.Name+"/"+c.run)
+	page = appendSample(page, electionsTotal, labels, float64(counts.Elections()))
+	return appendSample(page, leaderChangesTotal, labels, float64(counts.LeaderChanges))
+}
+
+// labelsOf returns the labels of a process. The alerts leave out the series that have harness_scenario, because its faults are intended.
 func labelsOf(job, cluster, instance string) string {
-	return "job=" + quote(job) + ",cluster=" + quote(cluster) + ",instance=" + quote(instance)
+	return `harness_scenario="true",job=` + quote(job) + ",cluster=" + quote(cluster) + ",instance=" + quote(instance)
 }
 
 func quote(value string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(strings.ToValidUTF8(value, "?")) + `"`
 }
 
-func upPage(labels string, isRunning bool) []byte {
-	value := 0
+func appendUp(page []byte, labels string, isRunning bool) []byte {
 	if isRunning {
-		value = 1
+		return appendSample(page, nodeUp, labels, 1)
 	}
-	return fmt.Appendf(nil, "%s{%s} %d\n", nodeUp, labels, value)
+	return appendSample(page, nodeUp, labels, 0)
 }
 
-// fetch returns a page with further labels, or nil after any error. The dashboards then show a gap, as for a node that Prometheus cannot
+// fetch returns the samples of a process, or nil after any error. The dashboards then show a gap, as for a node that Prometheus cannot
 // reach.
-func fetch(client *http.Client, target observe.Target, labels string) []byte {
+func fetch(client *http.Client, target observe.Target, metrics []string) []sample {
 	ctx, cancel := context.WithTimeout(context.Background(), fetchTime)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, target.URL, nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, target.URL+"?"+url.Values{"name[]": metrics}.Encode(), nil)
 	if err != nil {
 		return nil
 	}
@@ -132,29 +158,9 @@ func fetch(client *http.Client, target observe.Target, labels string) []byte {
 		return nil
 	}
 	defer response.Body.Close()
-	var page []byte
-	lines := bufio.NewScanner(http.MaxBytesReader(nil, response.Body, maxPageBytes))
-	for lines.Scan() {
-		page = appendSample(page, lines.Bytes(), labels)
-	}
-	if lines.Err() != nil || response.StatusCode != http.StatusOK {
+	samples, err := readSamples(http.MaxBytesReader(nil, response.Body, maxPageBytes))
+	if err != nil || response.StatusCode != http.StatusOK {
 		return nil
 	}
-	return page
-}
-
-// appendSample adds a line with further labels, unless it is a comment. It works on the text, because parsing the pages of six clusters
-// each second would take a whole processor. No metric of raftnode or of the proxy has one of these labels.
-func appendSample(page, line []byte, labels string) []byte {
-	end := bytes.IndexAny(line, "{ ")
-	if end <= 0 || line[0] == '#' {
-		return page
-	}
-	page = append(append(append(page, line[:end]...), '{'), labels...)
-	if line[end] == '{' {
-		page = append(append(page, ','), line[end+1:]...)
-	} else {
-		page = append(append(page, '}'), line[end:]...)
-	}
-	return append(page, '\n')
+	return samples
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"os"
@@ -21,8 +22,9 @@ import (
 const Folder = ".watch"
 
 const (
-	discoveryTime = 30 * time.Second // in which Prometheus must notice a relay
-	scrapeGap     = 5 * time.Second  // after so long without a scrape, nobody watches any more
+	discoveryTime  = 30 * time.Second // in which Prometheus must notice a relay
+	scrapeInterval = time.Second      // of make watch; also how long its Prometheus waits for a page
+	scrapeGap      = 5 * time.Second  // after so long without a scrape, nobody watches any more
 
 	// firstScrapes is how often a cluster is scraped before its scenario begins. A dashboard shows a change only if it has seen the state
 	// before it, at one of its own steps.
@@ -50,8 +52,27 @@ type Relay struct {
 
 	mu        sync.Mutex // guards the fields below
 	clusters  []*Cluster
-	next      chan struct{} // is closed when the next scrape that begins has ended
-	scrapedAt time.Time
+	next      *scrape                  // the next one that begins
+	scrapedAt time.Time                // when the last scrape began that ended in time
+	shownAt   map[*Cluster]time.Time   // the same for each cluster; at first, when it was added
+	gaps      map[string]time.Duration // by cluster, the longest time without a scrape, if one was missed
+}
+
+// scrape is one request of Prometheus.
+type scrape struct {
+	ended    chan struct{}
+	isInTime bool // valid after the end
+}
+
+func newScrape() *scrape { return &scrape{ended: make(chan struct{})} }
+
+func newRelay() *Relay {
+	return &Relay{
+		client:  &http.Client{Transport: &http.Transport{DisableCompression: true, IdleConnTimeout: scrapeGap}},
+		next:    newScrape(),
+		shownAt: map[*Cluster]time.Time{},
+		gaps:    map[string]time.Duration{},
+	}
 }
 
 // Open starts a relay on loopback, and returns when Prometheus has scraped it.
@@ -60,13 +81,10 @@ func Open(ctx context.Context, folder string) (*Relay, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Relay{
-		client:  &http.Client{Transport: &http.Transport{DisableCompression: true, IdleConnTimeout: scrapeGap}},
-		targets: filepath.Join(folder, fmt.Sprint(os.Getpid(), ".json")),
-		next:    make(chan struct{}),
-	}
+	r := newRelay()
+	r.targets = filepath.Join(folder, fmt.Sprint(os.Getpid(), ".json"))
 	r.server = &http.Server{Handler: http.HandlerFunc(r.serve), ReadHeaderTimeout: scrapeGap}
-	first := r.next
+	first := r.next.ended
 	r.served.Go(func() { _ = r.server.Serve(listener) }) // it ends with Close
 	err = r.announce(listener.Addr().String())
 	if err == nil && !await(ctx, first, discoveryTime) {
@@ -76,6 +94,7 @@ func Open(ctx context.Context, folder string) (*Relay, error) {
 		r.Close()
 		return nil, err
 	}
+	r.noteScrape(nil, time.Now()) // Prometheus is there, even if its first scrape was late
 	return r, nil
 }
 
@@ -101,27 +120,46 @@ func (r *Relay) Close() {
 func (r *Relay) Show(ctx context.Context, c *Cluster) (hide func()) {
 	r.mu.Lock()
 	r.clusters = append(r.clusters, c)
+	r.shownAt[c] = time.Now()
 	r.mu.Unlock()
 	r.awaitScrapes(ctx, firstScrapes)
 	return func() {
-		r.awaitScrapes(ctx, lastScrapes)
+		isEndSeen := r.awaitScrapes(ctx, lastScrapes)
 		r.mu.Lock()
 		defer r.mu.Unlock()
+		if !isEndSeen && ctx.Err() == nil {
+			r.noteGap(c, time.Since(r.shownAt[c]))
+		}
+		delete(r.shownAt, c)
 		r.clusters = slices.DeleteFunc(r.clusters, func(other *Cluster) bool { return other == c })
 	}
 }
 
-// awaitScrapes returns early if Prometheus has stopped.
-func (r *Relay) awaitScrapes(ctx context.Context, count int) {
-	for range count {
+// Gaps returns the clusters of which Prometheus has missed a scrape, each with its longest time without one.
+func (r *Relay) Gaps() map[string]time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return maps.Clone(r.gaps)
+}
+
+// noteGap needs r.mu to be held.
+func (r *Relay) noteGap(c *Cluster, gap time.Duration) { r.gaps[c.Name] = max(r.gaps[c.Name], gap) }
+
+// awaitScrapes waits for scrapes that end in time. It returns false if Prometheus has stopped, or is too late again and again.
+func (r *Relay) awaitScrapes(ctx context.Context, count int) bool {
+	for count > 0 {
 		r.mu.Lock()
 		next := r.next
 		patience := scrapeGap - time.Since(r.scrapedAt)
 		r.mu.Unlock()
-		if !await(ctx, next, patience) {
-			return
+		if !await(ctx, next.ended, patience) {
+			return false
+		}
+		if next.isInTime {
+			count--
 		}
 	}
+	return true
 }
 
 func await(ctx context.Context, done <-chan struct{}, within time.Duration) bool {
@@ -135,15 +173,35 @@ func await(ctx context.Context, done <-chan struct{}, within time.Duration) bool
 	}
 }
 
-func (r *Relay) serve(w http.ResponseWriter, _ *http.Request) {
+func (r *Relay) serve(w http.ResponseWriter, request *http.Request) {
+	began := time.Now()
 	r.mu.Lock()
 	clusters := slices.Clone(r.clusters)
-	defer close(r.next)
-	r.next = make(chan struct{})
-	r.scrapedAt = time.Now()
+	present := r.next
+	r.next = newScrape()
 	r.mu.Unlock()
+	defer close(present.ended)
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-	for _, page := range gather(r.client, clusters) {
-		_, _ = w.Write(page) // Prometheus may have gone
+	_, err := w.Write(gather(r.client, clusters))
+	hasGivenUp := request.Context().Err() != nil || time.Since(began) >= scrapeInterval
+	present.isInTime = err == nil && !hasGivenUp
+	if present.isInTime {
+		r.noteScrape(clusters, began)
+	}
+}
+
+func (r *Relay) noteScrape(clusters []*Cluster, began time.Time) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.scrapedAt = began
+	for _, c := range clusters {
+		before, isShown := r.shownAt[c]
+		if !isShown {
+			continue
+		}
+		if gap := began.Sub(before); gap.Round(scrapeInterval) > scrapeInterval {
+			r.noteGap(c, gap)
+		}
+		r.shownAt[c] = began
 	}
 }

@@ -1,10 +1,11 @@
 package dashboards
 
 import (
-	"bytes"
+	"context"
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -39,7 +40,7 @@ func (n *slowNode) RoundTrip(*http.Request) (*http.Response, error) {
 func TestGather_KeepsASlowNodeAndDropsOneThatIsDown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const (
-			labels = `job="raft",cluster="a \"b\"",instance="a \"b\"/n1",node="n1"`
+			labels = `harness_scenario="true",job="raft",cluster="a \"b\"",instance="a \"b\"/n1",node="n1"`
 			term   = "} 1\nraft_term{" + labels + "} 7\nraft_role{" + labels + `,role="leader"} 1`
 			down   = "harness_node_up{" + labels + "} 0"
 		)
@@ -49,7 +50,7 @@ func TestGather_KeepsASlowNodeAndDropsOneThatIsDown(t *testing.T) {
 		expect := func(has, lacks string) {
 			t.Helper()
 			began := time.Now()
-			page := string(bytes.Join(gather(&http.Client{Transport: node}, clusters), nil))
+			page := string(gather(&http.Client{Transport: node}, clusters))
 			if !strings.Contains(page, has) || strings.Contains(page, lacks) || time.Since(began) > answerTime {
 				t.Errorf("after %v; want %s and not %s in:\n%s", time.Since(began), has, lacks, page)
 			}
@@ -67,12 +68,41 @@ func TestGather_KeepsASlowNodeAndDropsOneThatIsDown(t *testing.T) {
 func TestShow_WaitsOnlyOnceForAPrometheusThatHasStopped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
-		r := &Relay{next: make(chan struct{}), scrapedAt: began}
+		r := newRelay()
+		r.scrapedAt = began
 		for range 3 {
 			r.Show(t.Context(), &Cluster{})()
 		}
 		if waited := time.Since(began); waited != scrapeGap || len(r.clusters) > 0 {
 			t.Errorf("waited %v, want %v; %d clusters are left", waited, scrapeGap, len(r.clusters))
+		}
+		if len(r.Gaps()) != 1 {
+			t.Errorf("the gaps are %v, want one", r.Gaps())
+		}
+	})
+}
+
+func TestGaps_NameTheClustersThatMissedAScrape(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const abandoned = 7 // while the second cluster is shown
+		r := newRelay()
+		r.scrapedAt = time.Now()
+		go func() {
+			for i := 1; i <= 11; i++ {
+				time.Sleep(scrapeInterval)
+				ctx, giveUp := context.WithCancel(t.Context())
+				if i == abandoned {
+					giveUp()
+				}
+				r.serve(httptest.NewRecorder(), httptest.NewRequestWithContext(ctx, http.MethodGet, "/metrics", nil))
+				giveUp()
+			}
+		}()
+		for _, name := range []string{"whole", "late"} {
+			r.Show(t.Context(), &Cluster{Name: name, Nodes: func() []observe.Target { return nil }})()
+		}
+		if gaps := r.Gaps(); len(gaps) != 1 || gaps["late"] != 2*scrapeInterval {
+			t.Errorf("the gaps are %v, want 2s of late", gaps)
 		}
 	})
 }

@@ -46,7 +46,7 @@ func resultOf(seen *observation, findings []check.Finding, folder string) runfol
 		Started: time.Now().Add(-took), Seconds: took.Seconds(), Clock: run.Start, Start: run.Start, End: run.End,
 		Load: map[string]int{"put": seen.writes.acknowledged}, Faults: []check.Fault{},
 		HeartbeatPeak: raft.HeartbeatPeak(run.Samples), Committed: int(seen.commitAt(run.End) - seen.commitAt(run.Start)),
-		Churn: seen.churn, Reigns: seen.reigns,
+		Churn: seen.churn, Reigns: seen.reigns, WriteGap: max(0, seen.writes.longestGap-pollInterval), // the writer rests between two writes
 	}
 	for _, f := range findings {
 		for _, note := range f.Notes {

@@ -203,7 +203,7 @@ func TestObserve_NamesFailedWritesAndKeepsAFolder(t *testing.T) {
 	c.Out = t.TempDir()
 	c.n1.putStatus = http.StatusServiceUnavailable
 	c.expect(t.Context(), t, check.Pass, `warning +commit-progress +1 of \d+ writes failed.*n1 answered 503`)
-	for name, want := range map[string]string{"report.html": "Longest without a leader", "result.json": `"leader_changes":0`, "junit.xml": "writes failed"} {
+	for name, want := range map[string]string{"report.html": "Longest without a write", "result.json": `"leader_changes":0`, "junit.xml": "writes failed"} {
 		paths, _ := filepath.Glob(filepath.Join(c.Out, "*", name))
 		if text, err := os.ReadFile(strings.Join(paths, "")); err != nil || !strings.Contains(string(text), want) {
 			t.Errorf("%s: %v, want %q in it", name, err, want)

@@ -18,6 +18,7 @@ type sampledMeter struct {
 	noLeaderFrom int64         // since this time, all samples have agreed that nobody leads
 	shortest     time.Duration // the longest time without a leader was at least this
 	longest      time.Duration // and at most this
+	mayHaveGap   bool          // a sample has hinted at a time without a leader
 }
 
 // sampledNode is what the samples have told about one member.
@@ -128,17 +129,18 @@ func (m *sampledMeter) boundGap(n *sampledNode, r reading) {
 	if hasLed && m.meter.hasBegun && len(m.meter.leaders) == 0 {
 		m.shortest = max(m.shortest, time.Duration(n.askedAt-m.noLeaderFrom))
 	}
-	if r.Leads && m.meter.hasBegun && !goesOnLeading {
-		m.longest = max(m.longest, time.Duration(r.At-m.lastLed))
+	if (r.Leads || hasWonMeanwhile) && m.meter.hasBegun {
+		m.longest = max(m.longest, time.Duration(r.At-m.lastLed)) // even a leader that goes on leading may have been frozen meanwhile
+		m.mayHaveGap = m.mayHaveGap || !goesOnLeading || r.isLate
 	}
 	if r.Leads {
 		m.lastLed = r.At
 	} else if hasWonMeanwhile && m.meter.hasBegun {
-		m.longest = max(m.longest, time.Duration(r.At-m.lastLed))
 		m.lastLed = max(m.lastLed, n.askedAt) // it has led at some time since then
 	}
 	followsUnwatched := r.leader != "" && m.node(r.leader).askedAt == 0
-	if hasLed || wasLeading || followsUnwatched {
+	hearsLeader := r.leader != "" && r.heardAt > m.noLeaderFrom // so it runs, even if no scrape reaches it
+	if hasLed || wasLeading || followsUnwatched || hearsLeader {
 		m.noLeaderFrom = r.At
 	}
 }
@@ -154,7 +156,9 @@ func (m *sampledMeter) churn(now int64) *Churn {
 	c.WithoutWinner -= unnamed
 	c.MayLackWinners = c.WithoutWinner > 0 && m.mayLackWins()
 	c.Leaderless = m.shortest
-	c.LeaderlessAtMost = m.longest
+	if m.mayHaveGap {
+		c.LeaderlessAtMost = m.longest
+	}
 	if len(m.meter.leaders) == 0 {
 		c.Leaderless = max(m.shortest, time.Duration(now-m.noLeaderFrom))
 		c.LeaderlessAtMost = max(m.longest, time.Duration(now-m.lastLed))

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"whitewater/internal/evidence/observe"
 )
 
 // world is a cluster of three nodes whose true churn is known.
@@ -102,6 +104,54 @@ func TestSampled_BoundsWhatAKilledNodeMayHaveWon(t *testing.T) {
 	want := "at least 1 leader change, at most 2 elections without a winner, 0.8 to 1.3 s without a leader"
 	if got := w.sampled.churn(w.now).String(); got != want {
 		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+// answer gives the meter the sample of a node that follows n1 in term 1. Its scrape ends now.
+func (w *world) answer(name string, took, contactAge time.Duration) {
+	role := "follower"
+	series := map[string]float64{termMetric: 1, contactMetric: contactAge.Seconds(), observe.Key(leaderMetric, "leader", "n1"): 1}
+	if name == "n1" {
+		role = observe.RoleLeader
+		series[lastWonMetric] = 1
+		series[observe.Key(electionsMetric, "kind", "vote", "outcome", "won")] = 1
+	}
+	series[observe.Key(roleMetric, "role", role)] = 1
+	w.sampled.see(readingOf(observe.Sample{Node: name, Start: 1, Mono: w.now - int64(took), ScrapeDuration: took, Series: series}))
+}
+
+func TestSampled_BoundsAFreezeThatEndsBeforeTheTimeout(t *testing.T) {
+	w := newWorld()
+	w.wait(200 * time.Millisecond)
+	w.answer("n1", time.Millisecond, 0)
+	if got, want := w.sampled.churn(w.now).String(), "0 leader changes"; got != want {
+		t.Errorf("before the freeze: %q, want %q", got, want)
+	}
+	w.wait(900 * time.Millisecond)
+	w.answer("n1", 700*time.Millisecond, 0)
+	if got, want := w.sampled.churn(w.now).String(), "0 leader changes, at most 0.9 s without a leader"; got != want {
+		t.Errorf("after the freeze: %q, want %q", got, want)
+	}
+}
+
+func TestSampled_AsksTheFollowersOfALeaderThatDoesNotAnswer(t *testing.T) {
+	for want, isFrozen := range map[string]bool{"at most 2.2 s": false, "1.8 to 2.2 s": true} {
+		w := newWorld()
+		began := w.now
+		for range 10 {
+			w.wait(200 * time.Millisecond)
+			w.sampled.see(reading{Sighting: Sighting{At: w.now, Node: "n1"}, isGone: true})
+			contactAge := 50 * time.Millisecond
+			if isFrozen {
+				contactAge = time.Duration(w.now - began)
+			}
+			w.answer("n2", 0, contactAge)
+		}
+		w.wait(200 * time.Millisecond)
+		w.answer("n1", 0, 0)
+		if got := w.sampled.churn(w.now).LeaderlessText(); got != want {
+			t.Errorf("frozen: %v: %q, want %q", isFrozen, got, want)
+		}
 	}
 }
 

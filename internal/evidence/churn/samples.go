@@ -11,7 +11,11 @@ import (
 // frozenAfter is how long a node may take to answer before it counts as frozen. The console waits as long.
 const frozenAfter = time.Second
 
+// scrapeInterval is the time between two scrapes of a node.
+const scrapeInterval = 200 * time.Millisecond
+
 const (
+	contactMetric   = "raft_leader_contact_age_seconds"
 	termMetric      = "raft_term"
 	roleMetric      = "raft_role"
 	leaderMetric    = "raft_known_leader"
@@ -21,7 +25,10 @@ const (
 
 // sampledMetrics returns the metrics that a [reading] needs. The last two tell the processes of a node apart.
 func sampledMetrics() []string {
-	return []string{termMetric, roleMetric, leaderMetric, lastWonMetric, electionsMetric, "process_start_time_seconds", "raft_monotonic_seconds"}
+	return []string{
+		termMetric, roleMetric, leaderMetric, contactMetric, lastWonMetric, electionsMetric,
+		"process_start_time_seconds", "raft_monotonic_seconds",
+	}
 }
 
 // FindsNodeGone reports whether a node was down or frozen when a scrape began.
@@ -34,6 +41,8 @@ func Earlier(a, b Sighting) int { return cmp.Compare(a.At, b.At) }
 type reading struct {
 	Sighting
 	isGone  bool     // the node did not answer, so the other fields are empty
+	isLate  bool     // the answer took so long that a scrape was left out
+	heardAt int64    // when the node last heard from a leader; 0: not known
 	process float64  // differs between the processes of a node
 	wins    int      // the elections that this process has won
 	leader  string   // the leader of Term according to this node; "": none
@@ -52,9 +61,13 @@ func readingOf(s observe.Sample) reading {
 			Won:   uint64(s.Series[lastWonMetric]),
 			Leads: observe.State(s.Series, roleMetric, "role") == observe.RoleLeader,
 		},
+		isLate:  s.ScrapeDuration > scrapeInterval,
 		process: s.Start,
 		wins:    int(s.Series[observe.Key(electionsMetric, "kind", "vote", "outcome", "won")]),
 		leader:  observe.State(s.Series, leaderMetric, "leader"),
+	}
+	if age, isKnown := s.Series[contactMetric]; isKnown {
+		r.heardAt = s.End() - int64(age*float64(time.Second))
 	}
 	for key := range s.Series {
 		if strings.HasPrefix(key, leaderMetric+"{") {

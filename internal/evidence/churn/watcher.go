@@ -28,6 +28,7 @@ func Watch(targets func() []observe.Target, trust *tls.Config) (*Watcher, error)
 	scraper, err := observe.NewScraper(observe.ScraperOptions{
 		Targets:  targets,
 		Names:    sampledMetrics(),
+		Interval: scrapeInterval,
 		Timeout:  frozenAfter,
 		TLS:      trust,
 		Forget:   true,

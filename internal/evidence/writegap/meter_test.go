@@ -30,6 +30,7 @@ func TestMeter_CountsOnlyWhileAWriteIsUnderWay(t *testing.T) {
 		"one client hangs, another writes":  {[]load.Operation{put(0, 30, load.Unknown), put(5, 10, load.OK), put(12, 22, load.OK)}, 12},
 		"clients give up and try again":     {[]load.Operation{put(300, 610, load.OK), put(10, 310, load.Unknown), put(5, 20, load.OK)}, 590},
 		"a read succeeds during the outage": {[]load.Operation{put(10, 700, load.OK), get}, 690},
+		"the only client hangs in a read":   {[]load.Operation{put(10, 15, load.OK), get, put(500, 505, load.OK)}, 480},
 		"no write succeeds":                 {[]load.Operation{put(10, 200, load.Failed), put(200, 400, load.Unknown)}, 390},
 		"a write outlasts the load":         {[]load.Operation{{Kind: load.Put, Call: 900, Return: load.Forever, Outcome: load.Unknown}}, 100},
 	} {

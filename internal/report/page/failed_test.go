@@ -31,3 +31,17 @@ func TestWrite_ShowsTheSettingsAndLabelsTheDescription(t *testing.T) {
 		}
 	}
 }
+
+func TestWrite_HasNoExpectationWithoutAScenario(t *testing.T) {
+	for _, run := range []*view.Run{{IsObserved: true}, {Model: "register"}} {
+		run.Verdict = check.Pass
+		run.Description = "What was judged."
+		var page strings.Builder
+		if err := Write(&page, run); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(page.String(), "<p>What was judged.</p>") {
+			t.Errorf("observed: %v, model %q: the description is missing, or has a label", run.IsObserved, run.Model)
+		}
+	}
+}

@@ -84,14 +84,32 @@ func TestWatch_ChoosesTargetsByHand(t *testing.T) {
 		"NODES=a=host:1":           "It scrapes a=host:1.",
 		"NODES=n2=host:2":          "It scrapes n1=127.0.0.1:8101,n2=host:2.",
 		"NODES=127.0.0.1:8101":     "give each node's id",
-		"PROXY_API=8474":           "give the HOST:PORT",
-		"RAFTNODE_TLS_CA=none":     "correct RAFTNODE_TLS_CA",
-		"RAFTNODE_TOKEN_FILE=none": "correct RAFTNODE_TOKEN_FILE",
 	} {
 		command := watch(t, root)
 		command.Env = []string{"PATH=" + programs + ":" + os.Getenv("PATH"), "BIN=" + programs, variable}
 		if output, err := command.CombinedOutput(); !strings.Contains(string(output), want) {
 			t.Errorf("with %s: %v, want %q in:\n%s", variable, err, want, output)
+		}
+	}
+}
+
+func TestWatch_RefusesABadSettingOnlyForNamedNodes(t *testing.T) {
+	root, programs := layOut(t, nil), t.TempDir()
+	putExecutables(t, programs, map[string]string{"prometheus": "#!/bin/sh\ncat \"$2\"\n"})
+	for setting, remedy := range map[string]string{
+		"PROXY_API=8474":           "give the HOST:PORT",
+		"RAFTNODE_TLS_CA=none":     "correct RAFTNODE_TLS_CA",
+		"RAFTNODE_TOKEN_FILE=none": "correct RAFTNODE_TOKEN_FILE",
+	} {
+		for nodes, shouldStart := range map[string]bool{"NODES=": true, "NODES=a=127.0.0.1:1": false} {
+			command := watch(t, root)
+			command.Env = []string{"PATH=" + programs + ":" + os.Getenv("PATH"), "BIN=" + programs, setting, nodes}
+			output, err := command.CombinedOutput()
+			text := string(output)
+			isUsed := strings.Contains(text, "tls_config") || strings.Contains(text, "authorization")
+			if (err == nil) != shouldStart || !strings.Contains(text, remedy) || isUsed {
+				t.Errorf("with %s %s: %v, want a start: %v, %q and no use of the setting in:\n%s", setting, nodes, err, shouldStart, remedy, text)
+			}
 		}
 	}
 }

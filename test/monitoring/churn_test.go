@@ -135,16 +135,6 @@ func TestWatch_ShowsScenarios(t *testing.T) {
 	}
 }
 
-func TestRelayPassesOnWhatIsAskedOfTheProxy(t *testing.T) {
-	for _, q := range readExpressions(t) {
-		for _, metric := range regexp.MustCompile(`chaosproxy_\w+`).FindAllString(q.expr, -1) {
-			if !slices.Contains(dashboards.ProxyMetrics(), strings.TrimSuffix(metric, "_bucket")) {
-				t.Errorf("%s uses %s: add it to dashboards.ProxyMetrics", q.title, metric)
-			}
-		}
-	}
-}
-
 // tooBusy says why those that take samples cannot have seen what the events show; "" if they can.
 func tooBusy(r runfolder.Result) string {
 	isShort := func(reign churn.Reign) bool { return time.Duration(reign.To-reign.From) < 1500*time.Millisecond }

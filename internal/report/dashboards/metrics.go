@@ -16,7 +16,7 @@ type keeping struct {
 func keptMetrics() map[string]keeping {
 	kept := map[string]keeping{}
 	for _, name := range []string{
-		"chaosproxy_witness_heartbeats_total", "kv_keys", "kv_sessions", "kv_state_bytes", "process_start_time_seconds",
+		"kv_keys", "kv_sessions", "kv_state_bytes", "process_start_time_seconds",
 		"raft_applied_index", "raft_busy_seconds_total", "raft_elections_finished_total", "raft_elections_started_total",
 		"raft_heartbeats_per_second_max", "raft_heartbeats_received_total", "raft_heartbeats_sent_total", "raft_known_leader",
 		"raft_last_log_index", "raft_last_won_term", "raft_leader_changes_total", "raft_leader_contact_age_seconds",
@@ -56,8 +56,7 @@ func Passes(name string) (removedLabel string, isPassed bool) {
 	return how.sumOver, isPassed
 }
 
-// ProxyMetrics returns the metrics that the relay asks the proxy for.
-func ProxyMetrics() []string {
+func proxyMetrics() []string {
 	return slices.DeleteFunc(families(), func(name string) bool { return !isOfProxy(name) })
 }
 

@@ -55,7 +55,7 @@ func gather(client *http.Client, clusters []*Cluster) (page []byte) {
 	var fetches sync.WaitGroup
 	for _, c := range clusters {
 		if c.Proxy != nil {
-			c.refresh(&fetches, client, *c.Proxy, ProxyMetrics(), labelsOf("chaosproxy", c.Name, c.Name))
+			c.refresh(&fetches, client, *c.Proxy, proxyMetrics(), labelsOf("chaosproxy", c.Name, c.Name))
 		}
 		for _, node := range c.Nodes() {
 			// The instance has no port, so that the next run of the scenario continues the same series.

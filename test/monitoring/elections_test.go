@@ -86,8 +86,30 @@ func TestChurnPanels(t *testing.T) {
 			r.expect(true, 30*seconds, "vector(1)") // so that promtool loads all samples
 			tests = append(tests, r)
 		}
-		runReplays(t, tests)
+		runReplays(t, append(tests, winsThatAreScrapedLate(t, seconds)))
 	})
+}
+
+// winsThatAreScrapedLate has n2 win the terms 2 and 4, and n1 the terms 3 and 5. The last win of n2 shows a scrape later than that of n1.
+func winsThatAreScrapedLate(t *testing.T, seconds int) replay {
+	t.Helper()
+	r := replay{Name: "the nodes are scraped at different times", Interval: fmt.Sprint(seconds, "s")}
+	for name, byNode := range map[string][2]string{
+		`up{`:                         {"1x12", "1x12"},
+		`process_start_time_seconds{`: {"1x12", "1x12"},
+		`raft_last_log_index{`:        {"1 1 1 5x9", "1 1 1 2 5x8"},
+		`raft_term{`:                  {"1 1 1 5x9", "1 1 1 2 5x8"},
+		`raft_last_won_term{`:         {"1 1 1 5x9", "0 0 0 2 4x8"},
+		`raft_elections_finished_total{kind="vote",outcome="won",`: {"1 1 1 3x9", "0 0 0 1 2x8"},
+	} {
+		r.add(name+`cluster="c",job="raft",node="n1"}`, byNode[:1])
+		r.add(name+`cluster="c",job="raft",node="n2"}`, byNode[1:])
+	}
+	for title, want := range map[string]int{"Leader changes": 4, "Elections without a winner": 0} {
+		r.expect(true, 12*seconds, fmt.Sprintf("(%s) == %d", panelExpr(t, title, seconds, 12*seconds), want))
+	}
+	r.expect(true, 30*seconds, "vector(1)") // so that promtool loads all samples
+	return r
 }
 
 // attemptsAcrossRestart has two attempts before a restart and two after it. One vote is scraped later than its pre-vote.

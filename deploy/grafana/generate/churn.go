@@ -19,8 +19,11 @@ func scrapedLeaderChanges() string {
 	}
 	// A new cluster can take the name of an old one. Its first win then looks like a counter after a restart, but is not of a later term.
 	isLaterTerm := highestOfPresent("raft_last_won_term", "") + " > " + highestOfPresent("raft_last_won_term", stepBefore)
-	inStep := fmt.Sprintf("(sum(%s) and %s and %s) or 0 * %s", riseInStep(wins), isLaterTerm, hasBeenLed(stepBefore), highest("raft_term", ""))
-	return sumOfSteps(inStep)
+	ofLaterTerms := fmt.Sprintf("sum(%s) and %s and %s", riseInStep(wins), isLaterTerm, hasBeenLed(stepBefore))
+	// The nodes are scraped at different times, so a win can show after a later one. It is not the first if its process had entries before.
+	hadEntries := lastKnown(inCluster("raft_last_log_index"), "1h", stepBefore) + " > 0"
+	ofEarlierTerms := fmt.Sprintf("sum((%s - %s) and on (node, instance) %s unless on (node, instance) %s)", wins(""), wins(stepBefore), hadEntries, restartedInStep())
+	return sumOfSteps(fmt.Sprintf("(%s) or %s or 0 * %s", ofLaterTerms, ofEarlierTerms, highest("raft_term", "")))
 }
 
 // electionsWithoutWinner counts the other terms since the first leader. It subtracts whole sums, because a term can begin in one step and

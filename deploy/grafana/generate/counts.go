@@ -74,7 +74,11 @@ func attemptsInStep() string {
 
 // riseInStep subtracts the previous value of a counter. If the node has restarted since then, the whole value is new.
 func riseInStep(value func(offset string) string) string {
+	return fmt.Sprintf("(%[1]s and on (node, instance) %[2]s) or (%[1]s - %[3]s)", value(""), restartedInStep(), value(stepBefore))
+}
+
+// restartedInStep has a value for each node that has restarted since the previous point.
+func restartedInStep() string {
 	start := inCluster("process_start_time_seconds", `job="raft"`)
-	restarted := lastKnown(start, "1h", "") + " > " + lastKnown(start, "1h", stepBefore)
-	return fmt.Sprintf("(%[1]s and on (node, instance) %[2]s) or (%[1]s - %[3]s)", value(""), restarted, value(stepBefore))
+	return lastKnown(start, "1h", "") + " > " + lastKnown(start, "1h", stepBefore)
 }

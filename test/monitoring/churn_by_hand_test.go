@@ -33,6 +33,8 @@ func TestChurnByHandIsCounted(t *testing.T) {
 	defer page.Close()
 	endObservation := c.observe()
 	p.await("the dashboard to begin", func() bool { return p.churnOf(clusterName) != nil })
+	// The panels count from step to step, so a node must have a sample in an earlier step than its wins.
+	p.await("a step with all nodes", func() bool { return len(p.now(`raft_term offset 1s`)) == len(c.Nodes()) })
 	p.await("the console to begin", func() bool { return consoleChurn(t, page) != nil })
 	p.await("observe to begin", func() bool { return len(p.now(`raft_commit_index > 20`)) > 0 })
 	if early := c.churnOfEvents(); early.Elections() > 0 {

@@ -24,7 +24,7 @@ func (j *judgment) describe(e *check.Run) runfolder.Result {
 		Workload: j.answers.workload.Name, Still: j.cpu.waited.Seconds(), HeartbeatPeak: raft.HeartbeatPeak(e.Samples),
 		Committed: raft.Committed(e.Samples), ElectionsWon: raft.ElectionsWon(e.Samples), ExpectsFailure: j.plan.ExpectFail != nil,
 	}
-	if j.system.Has(system.EventLog) {
+	if j.system.LogsRoles() {
 		result.Churn, result.Reigns = measureChurn(e, c)
 	}
 	result.WriteGap = measureWriteGap(e.History, c)

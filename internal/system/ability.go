@@ -236,3 +236,6 @@ func DescribeLack(s *System, a Ability) string {
 func (s *System) Has(all ...Ability) bool {
 	return !slices.ContainsFunc(all, func(a Ability) bool { return !a.definition().has(s) })
 }
+
+// LogsRoles reports whether the nodes log each change of their term and role, as raftnode and the node of a lab do.
+func (s *System) LogsRoles() bool { return s.Has(EventLog) || (s.Has(Applied) && s.Metrics != "") }

@@ -103,7 +103,7 @@ type System struct {
 
 	// These keys are for raftnode and similar systems.
 	Metrics      string  `yaml:"metrics"`  // URL of a page with raftnode's metrics (docs/raftnode/metrics.md)
-	Applied      string  `yaml:"applied"`  // file with only the events start, role, apply and install
+	Applied      string  `yaml:"applied"`  // file with only the events start, role, leader, apply and install
 	Messages     string  `yaml:"messages"` // file with the calls of a node: lines of JSON with mono, from, to and text
 	Events       Events  `yaml:"events"`
 	CleanStop    bool    `yaml:"clean_stop"`    // the exit code after SIGTERM is 0

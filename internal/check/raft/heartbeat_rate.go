@@ -26,11 +26,14 @@ const heartbeatsSent = "raft_heartbeats_sent_total"
 // The counter is judged too, in case the figure is missing or wrong. Between two samples of one process that are d seconds apart, it may
 // grow by at most 10 × ceil(d). A process starts with 0 heartbeats at 0 s.
 //
-// The check needs only samples. For a system without these metrics, the proxy counts (heartbeatsOnWire).
+// The check needs only samples. For a system without these metrics, the proxy counts (heartbeatsOnWire). It also does for a
+// Raft that is wrapped in a node, as that of a lab is. The wrapper sees a heartbeat only when its goroutine runs, so a busy machine can
+// move an eleventh one into a second.
 func heartbeatRate(_ context.Context, r *check.Result) string {
 	peak := HeartbeatPeak(r.Run.Samples)
-	nodesCount := peak > 0 || r.Run.Missing&check.EventLog == 0
-	if !nodesCount {
+	hasEventLog := r.Run.Missing&check.EventLog == 0
+	isWrapped := !hasEventLog && r.Run.Missing&check.Leaders == 0
+	if isWrapped || (!hasEventLog && peak == 0) {
 		return heartbeatsOnWire(r)
 	}
 	fastest := 0.0

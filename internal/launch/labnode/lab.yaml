@@ -5,6 +5,7 @@ peer: rpc
 protocol: msgpack-rpc
 heartbeat: {method: Raft.AppendEntries, empty: Entries}
 failover: 1500ms
+metrics: http://${listen.http}/metrics
 applied: ${dir}/applied.jsonl
 messages: ${dir}/messages.jsonl
 command:

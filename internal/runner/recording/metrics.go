@@ -30,7 +30,8 @@ func scrapeInterval(p *plan.Plan, sys *system.System) time.Duration {
 	if p.BestEffort && sys.Metrics == "" && !p.CheckHeartbeats {
 		return sparsestScrapes
 	}
-	if sys.Has(system.EventLog) {
+	proxyCountsHeartbeats := p.CheckHeartbeats && !sys.Has(system.EventLog)
+	if sys.LogsRoles() && !proxyCountsHeartbeats {
 		return scrapesBesideEvents
 	}
 	return 0

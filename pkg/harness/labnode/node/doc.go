@@ -4,7 +4,8 @@
 //
 // [Run] starts the lab's Raft with what the lab's tester gives it: peers to call, a persister, and a channel for committed commands.
 // Calls go to other processes over MessagePack-RPC, and what Raft saves is on the disk before the persister returns. Clients use a
-// key-value store through the part of raftnode's HTTP API (docs/raftnode/client-api.md) that the harness needs.
+// key-value store through the part of raftnode's HTTP API (docs/raftnode/client-api.md) that the harness needs. The node also
+// serves those of raftnode's metrics that GetState, the messages and the delivered commands show.
 //
 // The process exits with an error if Raft breaks a rule of the lab:
 //

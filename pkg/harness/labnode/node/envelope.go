@@ -26,6 +26,7 @@ type Envelope map[string]any
 // The keys of an Envelope that are not fields of the message. An exported field cannot have these names.
 const (
 	keyHandler = "handler" // of a request: the lab's name of the method
+	keySender  = "sender"  // of a request: the name of the node
 	keyGob     = "gob"
 )
 

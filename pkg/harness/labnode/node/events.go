@@ -6,12 +6,11 @@ import (
 	"os"
 	"sync"
 	"syscall"
-	"time"
 	"unsafe"
 )
 
-// events writes what the harness judges: the terms in which the node leads, and the commands that it applies. The lines have the format of
-// raftnode's event log (docs/raftnode/metrics.md).
+// events writes what the harness judges: the terms, roles and leaders of the node, and the commands that it applies. The lines have the
+// format of raftnode's event log (docs/raftnode/metrics.md).
 type events struct {
 	node string
 	inc  string
@@ -29,6 +28,7 @@ type event struct {
 	Term    int         `json:"term"`
 	Event   string      `json:"event"`
 	Role    string      `json:"role,omitempty"`
+	Leader  string      `json:"leader,omitempty"`
 	First   int         `json:"first,omitempty"`
 	Last    int         `json:"last,omitempty"`
 	Entries [][2]uint64 `json:"entries,omitempty"` // apply: term and checksum; the term is 0, as the lab does not report it
@@ -62,22 +62,4 @@ func monotonic() int64 {
 		fail("read CLOCK_MONOTONIC: %v", errno)
 	}
 	return now.Nano()
-}
-
-// statePoll is the time between two calls that ask Raft whether it leads. The lab has no event for this.
-const statePoll = 10 * time.Millisecond
-
-// watchLeadership writes an event whenever this node becomes leader of a term or stops leading. It calls elected after each election.
-func (l *events) watchLeadership(raft Raft, elected func()) {
-	lastTerm, led := 0, false
-	for range time.Tick(statePoll) {
-		term, leads := raft.GetState()
-		if leads && (!led || term != lastTerm) {
-			l.write(event{Event: "role", Term: term, Role: "leader"})
-			elected()
-		} else if led && !leads {
-			l.write(event{Event: "role", Term: term, Role: "follower"})
-		}
-		lastTerm, led = term, leads
-	}
 }

@@ -28,6 +28,8 @@ func (s *service) handler() http.Handler {
 	for method, op := range map[string]string{http.MethodPut: opPut, http.MethodPost: opAppend, http.MethodDelete: opDelete} {
 		mux.HandleFunc(method+" /v1/kv/{key}", func(w http.ResponseWriter, r *http.Request) { s.write(w, r, op) })
 	}
+	mux.HandleFunc("GET /v1/status", s.status)
+	mux.HandleFunc("GET /v1/nodes", s.nodes)
 	mux.HandleFunc("GET /metrics", s.metrics)
 	return mux
 }
@@ -118,24 +120,4 @@ func respond(w http.ResponseWriter, code int, body map[string]any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(code)
 	_ = json.NewEncoder(w).Encode(body) // fails only if the client has gone
-}
-
-// metrics shows the state of Raft, in Prometheus's text format.
-func (s *service) metrics(w http.ResponseWriter, _ *http.Request) {
-	term, leads := s.raft.GetState()
-	leader := 0
-	if leads {
-		leader = 1
-	}
-	w.Header().Set("Content-Type", "text/plain; version=0.0.4")
-	for _, m := range []struct {
-		name, help string
-		value      int
-	}{
-		{"raft_is_leader", "1 if GetState says that this node leads.", leader},
-		{"raft_term", "The term that GetState returns.", term},
-		{"raft_commit_index", "Index of the last entry that Raft has delivered.", s.applied()},
-	} {
-		fmt.Fprintf(w, "# HELP %[1]s %[2]s\n# TYPE %[1]s gauge\n%[1]s %[3]d\n", m.name, m.help, m.value)
-	}
 }

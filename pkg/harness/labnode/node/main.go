@@ -36,6 +36,7 @@ func Run[End, Persister, ApplyMsg, Command any, R Core[Command]](
 		fail("open the disk: %v", err)
 	}
 	s, sent := o.openService(dog, state, snap)
+	s.join(o.members(), lab.Calls)
 	var ends []*End
 	me := 0
 	for i, peer := range o.peers {
@@ -43,7 +44,7 @@ func Run[End, Persister, ApplyMsg, Command any, R Core[Command]](
 		if name == o.name {
 			me = i
 		}
-		ends = append(ends, newEnd(caller(name, address, lab.Calls, sent)))
+		ends = append(ends, newEnd(caller(name, address, lab.Calls, sent, s.traffic)))
 	}
 	persister := newPersister(state, snap, func(read func() (state, snapshot []byte)) {
 		defer dog.excuse()()
@@ -58,8 +59,10 @@ func Run[End, Persister, ApplyMsg, Command any, R Core[Command]](
 	returned()
 	s.raft = watched[Command]{raft, lab.Snapshots, dog}
 	close(made)
-	go s.log.watchLeadership(s.raft, s.past.noteService)
-	go func() { fail("serve the other nodes: %v", serve(rpc, lab.Service(Handlers{raft, lab.Calls, dog}))) }()
+	go s.traffic.leadership.watch(s.raft)
+	go func() {
+		fail("serve the other nodes: %v", serve(rpc, lab.Service(Handlers{raft, lab.Calls, dog, s.traffic})))
+	}()
 	go func() { fail("serve clients: %v", http.Serve(clients, s.handler())) }()
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, os.Interrupt, syscall.SIGTERM)
@@ -118,6 +121,15 @@ func readOptions() (o options) {
 	}
 	o.peers = strings.Split(*peers, ",")
 	return o
+}
+
+// members returns the names of all nodes.
+func (o options) members() (names []string) {
+	for _, peer := range o.peers {
+		name, _, _ := strings.Cut(peer, "=")
+		names = append(names, name)
+	}
+	return names
 }
 
 // openService opens the node's logs, and returns the service as it is after a start with this content of the persister.

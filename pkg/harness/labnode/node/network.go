@@ -22,7 +22,7 @@ const (
 
 // caller returns the implementation of the lab's ClientEnd.Call. That function returns true if the other node has executed the method
 // and the reply is valid.
-func caller(name, address string, calls map[string]Call, log messages) func(method string, args, reply any) bool {
+func caller(name, address string, calls map[string]Call, log messages, seen *traffic) func(method string, args, reply any) bool {
 	client := wire.NewClient(wire.ClientOptions{Address: address, MaxPending: 1 << 16})
 	return func(method string, args, reply any) bool {
 		service, handler, _ := strings.Cut(method, ".")
@@ -32,6 +32,8 @@ func caller(name, address string, calls map[string]Call, log messages) func(meth
 			fail("encode the arguments of %s: %v", method, err)
 		}
 		request[keyHandler] = handler
+		request[keySender] = log.from
+		seen.sends(name, call.Name, request)
 		started := time.Now()
 		ctx, cancel := context.WithTimeout(context.Background(), callTime)
 		defer cancel()
@@ -58,6 +60,7 @@ type Handlers struct {
 	raft  any
 	calls map[string]Call
 	dog   *watchdog
+	seen  *traffic
 }
 
 // AppendEntries calls Handle.
@@ -87,6 +90,7 @@ func (h Handlers) Handle(request, response *Envelope) (err error) {
 	returned := h.dog.enter(handlerCall)
 	handler.Call([]reflect.Value{args.Elem(), reply})
 	returned()
+	h.seen.handled(call.Name, *request)
 	if *response, err = seal(reply.Interface(), call.Reply, nil); err != nil {
 		fail("encode the reply of Raft.%s: %v", name, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // service applies the commands and snapshots that Raft delivers. It answers each request once the request's command is applied.
@@ -15,7 +16,10 @@ type service struct {
 	raft      Raft
 	log       *events
 	past      *past
+	traffic   *traffic
 	name      string
+	members   []string
+	started   time.Time
 	every     int // entries between two snapshots
 	requests  atomic.Uint64
 	committed atomic.Int64 // index of the last entry that was applied
@@ -30,7 +34,16 @@ type service struct {
 }
 
 func newService(log *events, past *past, name string, snapshots int) *service {
-	return &service{log: log, past: past, name: name, every: snapshots, store: newStore(), sums: map[int]uint32{}, waiting: map[string]chan result{}}
+	return &service{
+		log: log, past: past, name: name, started: time.Now(), every: snapshots,
+		store: newStore(), sums: map[int]uint32{}, waiting: map[string]chan result{},
+	}
+}
+
+// join tells the service the members of its cluster, and how their calls appear on the wire.
+func (s *service) join(members []string, calls map[string]Call) {
+	s.members = members
+	s.traffic = newTraffic(newLeadership(s.name, s.log, s.past.noteService), members, calls)
 }
 
 // message is a lab's ApplyMsg.

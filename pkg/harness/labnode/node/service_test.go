@@ -50,6 +50,7 @@ func start(t *testing.T, a *alone, snapshots int) (*service, string) {
 	a.delivered = make(chan message, 1)
 	s := newService(log, &past{dir: t.TempDir(), dog: newWatchdog()}, "n1", snapshots)
 	s.raft = a
+	s.join([]string{"n1"}, nil)
 	var applying sync.WaitGroup
 	applying.Go(func() {
 		for m := range a.delivered {

@@ -32,9 +32,9 @@ const heartbeatsSent = "raft_heartbeats_sent_total"
 func heartbeatRate(_ context.Context, r *check.Result) string {
 	peak := HeartbeatPeak(r.Run.Samples)
 	hasEventLog := r.Run.Missing&check.EventLog == 0
-	isWrapped := !hasEventLog && r.Run.Missing&check.Leaders == 0
-	if isWrapped || (!hasEventLog && peak == 0) {
-		return heartbeatsOnWire(r)
+	isWrapped := r.Run.Missing&check.Leaders == 0 && len(r.Run.Proxy) > 0
+	if !hasEventLog && (peak == 0 || isWrapped) {
+		return heartbeatsOnWire(r, peak)
 	}
 	fastest := 0.0
 	for _, node := range r.Run.Nodes {
@@ -56,7 +56,7 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 		measureMeanRate(r, fastest)
 		return fmt.Sprintf("no pair of samples of %s shows more than ten heartbeats in a second", plural.Count(r.Judged, "counter"))
 	}
-	r.Measure("at most %s a second (limit %d)", plural.Count(peak, "heartbeat"), HeartbeatLimit)
+	measurePeak(r, peak)
 	return fmt.Sprintf("no node sent a peer more than %s in any second (limit %d)", plural.Count(peak, "heartbeat"), HeartbeatLimit)
 }
 
@@ -72,6 +72,10 @@ func judgeHeartbeats(r *check.Result, node string, samples []observe.Sample, key
 		r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.3f s, but at most ten in any second are allowed (%s rose from %.0f at %.3f s to %.0f at %.3f s of its process)",
 			node, b.Value-a.Value, peer, b.Seconds-a.Seconds, key, a.Value, a.Seconds, b.Value, b.Seconds)
 	}
+}
+
+func measurePeak(r *check.Result, peak int) {
+	r.Measure("at most %s a second (limit %d)", plural.Count(peak, "heartbeat"), HeartbeatLimit)
 }
 
 // measureMeanRate reports the mean rate on the link with the most heartbeats, unless the run was too short to measure one.
@@ -153,8 +157,8 @@ const watchedFrames = "chaosproxy_watch_frames_total"
 // and then receives several heartbeats at once.
 const bunching = time.Second
 
-// heartbeatsOnWire judges the proxy's counts of heartbeats.
-func heartbeatsOnWire(r *check.Result) string {
+// heartbeatsOnWire judges the proxy's counts of heartbeats. "peak" is the nodes' own count for the busiest second; 0: not known.
+func heartbeatsOnWire(r *check.Result, peak int) string {
 	links := map[string]bool{}
 	noteSamples(r, "", r.Run.Proxy)
 	for _, s := range r.Run.Proxy {
@@ -164,16 +168,24 @@ func heartbeatsOnWire(r *check.Result) string {
 			}
 		}
 	}
-	fastest := 0.0
+	fastest, hasFailed := 0.0, false
 	for _, key := range sortedKeys(links) {
 		r.Judged++
 		fastest = max(fastest, rate.PerSecond(readingsOf(r.Run.Proxy, key)))
 		if a, b, found := aboveLimit(r.Run.Proxy, key, bunching); found {
+			hasFailed = true
 			link, _ := observe.Label(key, "link")
 			node, peer, _ := strings.Cut(link, "->")
 			r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.1f s, but at most ten a second are allowed", node, b.Value-a.Value, peer, b.Seconds-a.Seconds)
 		}
 	}
-	measureMeanRate(r, fastest)
+	if peak > HeartbeatLimit && !hasFailed {
+		r.Remark("a node sent %d heartbeats to a peer in its busiest second, but kept the limit of ten a second over longer times", peak)
+	}
+	if 0 < peak && peak <= HeartbeatLimit {
+		measurePeak(r, peak)
+	} else {
+		measureMeanRate(r, fastest)
+	}
 	return "no node sent a peer more than ten heartbeats a second, on " + plural.Count(r.Judged, "link")
 }

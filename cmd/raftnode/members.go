@@ -31,19 +31,6 @@ func (c *config) checkVoters(recovered storage.Recovered) error {
 		errOtherVoters, c.storage.Dir, stored, flag(c.storage.Bootstrap), stored)
 }
 
-// explainOtherDirectory adds instructions to protocol.ErrOtherDirectory.
-func (c *config) explainOtherDirectory(err error) error {
-	if !errors.Is(err, protocol.ErrOtherDirectory) {
-		return err
-	}
-	id := c.raft.ID
-	return fmt.Errorf("%w: the old directory held its votes and its log, and without them the cluster could lose data. "+
-		"Remove %s and add it again: DELETE /v1/members/%s at the leader, start this node with --join and an empty --data-dir, then POST /v1/members. "+
-		"If a majority has lost its data, there is no leader: first run raftnode recover on a node that still has the data. "+
-		"To begin a new cluster on purpose, stop every old member, also those that were added later, and delete the data directories of all nodes, also this one",
-		err, id, id)
-}
-
 // configured passes a new configuration to the transport and to watchMembers. It must not block: the replica holds its lock.
 func (n *node) configured(c protocol.Configuration) {
 	n.transport.SetMembers(c.Members)

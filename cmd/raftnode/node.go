@@ -80,7 +80,7 @@ func (n *node) wait(ctx context.Context) (string, error) {
 	case <-n.replica.Done():
 		err := n.replica.Err()
 		if errors.Is(err, protocol.ErrOtherDirectory) {
-			err = errors.Join(n.config.explainOtherDirectory(err), n.log.Bar())
+			err = errors.Join(n.config.explainOtherDirectory(err), n.bar(err))
 			n.showDirectory()
 		}
 		return "", err

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
+	"slices"
 	"syscall"
 	"time"
 
@@ -83,8 +84,8 @@ func (n *node) openStorage() error {
 	n.log, n.recovered = log, recovered
 	n.closers = append(n.closers, log.Close)
 	fmt.Fprintln(n.stdout, recoveredLine(options.Dir, recovered))
-	if recovered.Barred {
-		return n.config.explainOtherDirectory(fmt.Errorf("%w, as an earlier run on %s has found", protocol.ErrOtherDirectory, options.Dir))
+	if err := n.checkBar(); err != nil {
+		return err
 	}
 	return n.config.checkVoters(recovered)
 }
@@ -126,6 +127,7 @@ func (n *node) startReplica() error {
 	options := n.config.raft
 	options.Members, options.Configured = n.recovered.Bootstrap, n.configured
 	options.Identity = protocol.Identity{Directory: calls.Directory, Address: calls.Address}
+	options.WasAccused = slices.Contains(n.recovered.BarredWith, barredByCall)
 	options.State, options.Storage, options.Log, options.Snapshots = n.recovered.State, n.log, n.log, n.log
 	options.Transport, options.StateMachine, options.Applied = n.transport, machine, n.log.SetApplied
 	options.MaxCommandBytes = kv.MaxCommandBytes(n.config.kv.MaxKeyBytes, n.config.kv.MaxValueBytes)

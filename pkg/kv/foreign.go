@@ -16,7 +16,7 @@ func secondCluster(st raft.Status) *overview.SecondCluster {
 	if len(st.ForeignPeers) == 0 {
 		return nil
 	}
-	return &overview.SecondCluster{Peers: st.ForeignPeers, Outsiders: st.Outsiders, FoundsNothing: st.FoundsNothing}
+	return &overview.SecondCluster{Peers: st.ForeignPeers, Outsiders: st.Outsiders, Unrelated: st.Unrelated, FoundsNothing: st.FoundsNothing}
 }
 
 // wiped returns the members that this node has seen without their data, or nil.

@@ -107,7 +107,11 @@ func (r *Replica) observe(now time.Time, e protocol.Event) {
 			r.opts.Logger.Info("the disk has space again: this node accepts writes", "free_bytes", e.Free, "needed_bytes", e.Reserve)
 		}
 	case protocol.SecondClusterFound:
-		r.opts.Logger.Error("peer belongs to a second cluster with the same id", "peer", e.Peer, "advice", protocol.SecondClusterAdvice)
+		r.opts.Logger.Error("peer belongs to a second cluster with the same id", "peer", e.Peer,
+			"advice", "if an address is mistyped, correct it. If disks were lost, "+protocol.SecondClusterAdvice)
+	case protocol.UnrelatedPeerFound:
+		r.opts.Logger.Error("peer belongs to an unrelated cluster with the same id, so this node refuses it and goes on",
+			"peer", e.Peer, "address", e.Address, "advice", protocol.UnrelatedAdvice)
 	case protocol.OutsiderFound:
 		text := "peer belongs to a second cluster, which was founded with other members"
 		if e.FoundsNothing {

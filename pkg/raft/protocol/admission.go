@@ -42,7 +42,7 @@ func (n *Node) keepsApart(m Message) bool {
 		n.reportForeign(m.From)
 	}
 	n.noteDirectory(m.From, m.FromDirectory)
-	n.stopIfLost(m.From, theirs)
+	n.meet(m, theirs)
 	n.refuse(m)
 	return true
 }
@@ -163,8 +163,7 @@ func (n *Node) handleRefusal(m Message, theirs lineage) {
 	if n.lineage.isApartFrom(theirs) {
 		n.reportForeign(m.From)
 	}
-	n.noteIfLeftOut(m.From, theirs)
-	n.stopIfLost(m.From, theirs)
+	n.meet(m, theirs)
 	if reply, ok := m.Body.(RequestVoteReply); ok {
 		n.handleRequestVoteReply(m, reply)
 	}

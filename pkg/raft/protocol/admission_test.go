@@ -47,6 +47,17 @@ func deliver(from, to *Node, body Body) Output {
 	return to.Receive(to.now, Message{From: from.opts.ID, To: to.opts.ID, RequestID: 1, Body: body, FromDirectory: from.opts.Identity.Directory})
 }
 
+// insist delivers a message once in each election timeout, for as long as a node may wait for evidence. It returns the first error.
+func insist(from, to *Node, body Body) error {
+	for range proofTimeouts + 1 {
+		if err := deliver(from, to, body).Err; err != nil {
+			return err
+		}
+		to.now = to.now.Add(to.opts.ElectionTimeout)
+	}
+	return nil
+}
+
 const survivor = "n3/a: n1/a n2/a n3/a"
 
 func TestAdmission_OfALeader(t *testing.T) {
@@ -131,7 +142,7 @@ func TestAdmission_WhoStops(t *testing.T) {
 			RequestVoteRequest{Term: 2, PreVote: true, ToDirectory: peer.directoryOf(NodeID(c.node[:2])), Lineage: peer.lineageText()},
 			AppendEntriesReply{Lineage: peer.lineageText()},
 		} {
-			if err := deliver(peer, nodeWith(t, c.node), body).Err; errors.Is(err, ErrOtherDirectory) != c.stops {
+			if err := insist(peer, nodeWith(t, c.node), body); errors.Is(err, ErrOtherDirectory) != c.stops {
 				t.Errorf("%s, %T: error %v, want a stop: %v", name, body, err, c.stops)
 			}
 		}
@@ -143,7 +154,7 @@ func TestAdmission_ASoleFounderStopsUnlessItsClusterHasGrown(t *testing.T) {
 	for node, stops := range map[string]bool{"n1/b: n1/b": true, "n1/b: n1/b n4/b": false, "n1/a: n1/a": false} {
 		n := nodeWith(t, node)
 		n.opts.Members = memberIDs(1)
-		err := deliver(peer, n, RequestVoteRequest{Term: 2, PreVote: true, ToDirectory: "n1/a", Lineage: peer.lineageText()}).Err
+		err := insist(peer, n, RequestVoteRequest{Term: 2, PreVote: true, ToDirectory: "n1/a", Lineage: peer.lineageText()})
 		if errors.Is(err, ErrOtherDirectory) != stops {
 			t.Errorf("%s: error %v, want a stop: %v", node, err, stops)
 		}

@@ -28,7 +28,7 @@ func (n *Node) electionTimedOut() {
 		n.resetElectionTimer()
 		return
 	}
-	if n.opts.DisablePreVote && !n.foundsNothing() {
+	if n.opts.DisablePreVote && !n.mustNotLead() {
 		n.startElection(reason)
 		return
 	}
@@ -103,7 +103,7 @@ func (n *Node) countVote(voter NodeID, who Identity, granted bool) {
 // decideCampaign ends the campaign if it is won or lost.
 func (n *Node) decideCampaign() {
 	switch won, lost := n.config().quorum().tally(n.campaign.votes); {
-	case won && n.foundsNothing():
+	case won && n.mustNotLead():
 		n.become(LoseElection)
 		n.resetElectionTimer()
 	case won && n.waitsForFounders():

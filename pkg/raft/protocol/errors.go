@@ -1,6 +1,9 @@
 package protocol
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 var (
 	// ErrNotLeader is returned by Propose, Transfer, Change and by reads when this node does not lead, or has stopped leading
@@ -48,3 +51,27 @@ func (silentTargetError) Error() string {
 }
 
 func (silentTargetError) Unwrap() error { return ErrTransferFailed }
+
+// OtherDirectoryError is an [ErrOtherDirectory], with what is known of the cluster that has recorded the other directory.
+type OtherDirectoryError struct {
+	Peer        NodeID
+	PeerAddress string // the one that the peer advertises in its cluster; empty: not known
+	Expected    string // the directory that the peer's cluster has recorded
+	Directory   string // this node's
+
+	// IsCertain means that this node holds entries of that cluster. Otherwise the cluster may be an unrelated one with the same names.
+	IsCertain bool
+	// Called has the peers for which this node's own addresses lead to that cluster. It is empty if only that cluster has called.
+	Called []NodeID
+}
+
+func (e *OtherDirectoryError) Error() string {
+	peer := string(e.Peer)
+	if e.PeerAddress != "" {
+		peer += fmt.Sprintf(" at %.256q", e.PeerAddress)
+	}
+	return fmt.Sprintf("%v: %s expects %.256q, this is %q", ErrOtherDirectory, peer, e.Expected, e.Directory)
+}
+
+// Unwrap returns [ErrOtherDirectory].
+func (e *OtherDirectoryError) Unwrap() error { return ErrOtherDirectory }

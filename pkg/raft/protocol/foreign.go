@@ -1,7 +1,6 @@
 package protocol
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -32,6 +31,9 @@ func (n *Node) reportForeign(peer NodeID) {
 
 // forgetForeign ends old reports. A node without a leader keeps them: the second cluster stops itself, but the operator must still act.
 func (n *Node) forgetForeign() {
+	if len(n.outsiders) > 0 && n.isFounding() { // a node that is gone blocks no founders
+		maps.DeleteFunc(n.outsiders, func(_ NodeID, seen time.Time) bool { return n.hasLapsed(seen) })
+	}
 	if len(n.foreignPeers)+len(n.outsiders) == 0 || n.leader == "" {
 		return
 	}
@@ -42,20 +44,6 @@ func (n *Node) forgetForeign() {
 	maps.DeleteFunc(n.outsiders, func(peer NodeID, seen time.Time) bool {
 		return isOld(peer, seen) || n.directoryOf(peer) != ""
 	})
-}
-
-// stopIfLost stops a founder if a peer's cluster knows it by another directory. An established cluster goes on, or a stray node
-// could stop it.
-func (n *Node) stopIfLost(peer NodeID, theirs lineage) {
-	own := n.opts.Identity.Directory
-	if len(n.opts.Members) == 0 || !theirs.contradicts(n.opts.ID, own) {
-		return
-	}
-	foundedAgain := n.lineage.isApartFrom(theirs) && !n.isEstablished()
-	if foundedAgain || !n.lineage.isFounded() {
-		expected, _ := theirs.Member(n.opts.ID)
-		n.out.Err = fmt.Errorf("%w: %s expects %.256q, this is %q", ErrOtherDirectory, peer, expected.Directory, own)
-	}
 }
 
 // isEstablished reports whether all founders have replied to a leader. A sole founder needs the reply of a node that has joined it.

@@ -48,20 +48,23 @@ func (n *Node) reportOutsider(peer NodeID) {
 	}
 }
 
-// noteIfLeftOut reports a founder that has the same cluster id, but members among which this founder is missing.
-func (n *Node) noteIfLeftOut(peer NodeID, theirs lineage) {
-	_, isMember := theirs.Member(n.opts.ID)
-	if n.isFounding() && theirs.isFounded() && !isMember {
-		n.reportOutsider(peer)
-	}
-}
-
 // isFounding reports whether this node is a first voter that has not received an entry yet.
 func (n *Node) isFounding() bool {
 	return len(n.opts.Members) > 0 && n.log.last().Index == 0
 }
 
 func (n *Node) foundsNothing() bool { return len(n.outsiders) > 0 && n.isFounding() }
+
+// mustNotFound reports whether this node helps to elect no first leader for now.
+func (n *Node) mustNotFound() bool {
+	return n.foundsNothing() || (n.isFounding() && n.awaitsEvidence())
+}
+
+// mustNotLead reports whether this node lets its own campaigns fail for now.
+func (n *Node) mustNotLead() bool {
+	awaitsCall := n.opts.WasAccused && (!n.hasLapsed(n.started) || n.awaitsEvidence())
+	return awaitsCall || n.mustNotFound()
+}
 
 // waitsForFounders reports whether a campaign that has its majority must still wait for the other founders. A refusal may be slower
 // than the votes. The wait is limited, so that a majority founds the cluster while the others hang.

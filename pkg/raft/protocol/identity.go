@@ -49,14 +49,15 @@ func (n *Node) directoryOf(id NodeID) string {
 }
 
 // misdirected rejects a request that is meant for a different data directory. If this node is one of the cluster's first voters and its
-// configuration names no directory for it, it has lost its directory and must stop. A joining node keeps running until it is added.
+// configuration names no directory for it, it may have lost its directory. A joining node keeps running until it is added.
 func (n *Node) misdirected(m Message) bool {
 	who, to := n.opts.Identity, addressee(m.Body)
 	if to == "" || to == who.Directory {
 		return false
 	}
 	if self, _ := n.config().Member(n.opts.ID); len(n.opts.Members) > 0 && self.Directory == "" {
-		n.out.Err = fmt.Errorf("%w: %s expects %q, this is %q", ErrOtherDirectory, m.From, to, who.Directory)
+		theirs, _ := lineageIn(m.Body)
+		n.meet(m, theirs)
 	} else if to != n.lastWrongDirectory {
 		n.lastWrongDirectory = to
 		n.emit(ProtocolViolated{Peer: m.From, What: fmt.Sprintf("expects this node to have data directory %q, it has %q", to, who.Directory)})

@@ -104,8 +104,8 @@ func TestWipedFounder_Stops(t *testing.T) {
 	} {
 		m := Message{From: "n1", To: "n2", RequestID: 1, Body: body}
 		founder := newTestNode(t, "n2", 3, func(o *Options) { o.Identity.Directory = "the new one" })
-		if out := founder.Receive(founder.now, m); !errors.Is(out.Err, ErrOtherDirectory) {
-			t.Errorf("%T: the founder got %v, want ErrOtherDirectory", body, out.Err)
+		if err := insist(nodeWith(t, "n1/a"), founder, body); !errors.Is(err, ErrOtherDirectory) {
+			t.Errorf("%T: the founder got %v, want ErrOtherDirectory", body, err)
 		}
 		joiner := newTestNode(t, "n2", 3, func(o *Options) { o.Members, o.Identity.Directory = nil, "the new one" })
 		out := joiner.Receive(joiner.now, m)

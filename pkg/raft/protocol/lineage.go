@@ -3,6 +3,7 @@ package protocol
 import (
 	"encoding/json"
 	"slices"
+	"time"
 )
 
 // Names, terms and indexes repeat when nodes lose their disks and found their cluster again. The random ids of data directories do not.
@@ -19,6 +20,10 @@ const (
 type lineage struct {
 	Configuration          // the current one
 	Directories   []string `json:"directories"` // of present and former members, oldest first; empty: no leader's entries have arrived
+
+	// These are set only in a message. They tell a cluster that runs from one whose disks were lost.
+	Heard     map[NodeID]time.Duration `json:"heard,omitempty"` // the time since the last message of each member that is alive
+	HasLeader bool                     `json:"has_leader,omitempty"`
 }
 
 // advance makes c the current configuration, and remembers its directories.
@@ -55,7 +60,7 @@ func (l lineage) contradicts(id NodeID, directory string) bool {
 }
 
 func (l lineage) text() string {
-	data, _ := json.Marshal(l) // strings and booleans always encode
+	data, _ := json.Marshal(l) // strings, numbers and booleans always encode
 	return string(data)
 }
 
@@ -73,7 +78,10 @@ func (n *Node) lineageText() string {
 	if n.opts.Identity.Directory == "" {
 		return ""
 	}
-	return n.lineage.text()
+	told := n.lineage
+	told.Heard = n.recentContacts()
+	told.HasLeader = n.leader != ""
+	return told.text()
 }
 
 // withLineage adds the lineage to a leader's request, unless the peer's recorded directory is proof enough.

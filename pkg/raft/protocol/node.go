@@ -40,6 +40,8 @@ type Node struct {
 	foreignPeers    map[NodeID]time.Time // when each last showed that it belongs to a second cluster
 	outsiders       map[NodeID]time.Time // when each last showed that its cluster was founded with other members
 	wiped           map[NodeID]string    // the recorded directory of each member that has shown another one
+	encounters      map[NodeID]*encounter
+	contacts        map[NodeID]contact
 
 	// As a follower.
 	leaderCommit  Index     // highest commit index that the leader has sent
@@ -101,6 +103,8 @@ func New(opts Options, state State, now time.Time) (*Node, error) {
 		foreignPeers:  make(map[NodeID]time.Time),
 		outsiders:     make(map[NodeID]time.Time),
 		wiped:         make(map[NodeID]string),
+		encounters:    make(map[NodeID]*encounter),
+		contacts:      make(map[NodeID]contact),
 		lastHeartbeat: make(map[NodeID]time.Time),
 		space:         diskSpace{free: unlimited, unknown: opts.MinFreeBytes > 0},
 	}
@@ -152,6 +156,7 @@ func (n *Node) Receive(now time.Time, m Message) Output {
 		return n.take()
 	}
 	delete(n.outsiders, m.From)
+	n.noteContact(m)
 	switch body := m.Body.(type) {
 	case RequestVoteRequest:
 		n.handleRequestVote(m, body)

@@ -17,6 +17,10 @@ type Options struct {
 	Members  []NodeID
 	Identity Identity // this node's data directory and address
 
+	// WasAccused says that the last run has ended with an OtherDirectoryError without Called. This node then does not lead until that
+	// cluster has had time to call again.
+	WasAccused bool
+
 	// Rand draws election timeouts. Required. Each node needs its own seed: with the same one, all start elections together
 	// forever.
 	Rand *rand.Rand

@@ -73,6 +73,8 @@ type Status struct {
 	ForeignPeers []NodeID
 	// Outsiders are those ForeignPeers that this node's settings name, but whose cluster was founded with other members. Ascending.
 	Outsiders []NodeID
+	// Unrelated are those ForeignPeers that have shown that their cluster is not this one with lost disks. Ascending.
+	Unrelated []UnrelatedPeer
 	// FoundsNothing means that this node has no log yet, and elects no first leader, because of its Outsiders.
 	FoundsNothing bool
 	// WipedPeers are members that were last seen with another data directory than the configuration names. Ascending.
@@ -107,9 +109,13 @@ func (n *Node) Status() Status {
 		LeaderContact: n.leaderContact, DiskHangs: n.diskHangs(), DiskFull: n.diskFull(),
 		Configuration: n.config(), ConfigurationIndex: n.configIndex(), ConfigurationCommitted: n.configIndex() <= n.commitIndex,
 	}
-	if len(n.foreignPeers)+len(n.outsiders) > 0 {
+	if len(n.foreignPeers)+len(n.outsiders)+len(n.encounters) > 0 {
+		s.Unrelated = n.unrelatedPeers()
 		s.Outsiders, s.FoundsNothing = slices.Sorted(maps.Keys(n.outsiders)), n.foundsNothing()
 		s.ForeignPeers = slices.AppendSeq(slices.Clone(s.Outsiders), maps.Keys(n.foreignPeers))
+		for _, u := range s.Unrelated {
+			s.ForeignPeers = append(s.ForeignPeers, u.Peer)
+		}
 		slices.Sort(s.ForeignPeers)
 		s.ForeignPeers = slices.Compact(s.ForeignPeers)
 	}

@@ -34,7 +34,7 @@ func (n *Node) decideVote(from NodeID, req RequestVoteRequest) VoteDecision {
 		// This node must not vote until it is added to the cluster. An earlier node with the same id might have voted in this term already.
 		return NotMember
 	}
-	if n.foundsNothing() && req.LastLogIndex == 0 {
+	if n.mustNotFound() && req.LastLogIndex == 0 {
 		return NotMember
 	}
 	if req.Term == 0 || req.Term < n.hard.Term || req.PreVote && req.Term == n.hard.Term {

@@ -23,7 +23,7 @@ func (n *Node) PeerUses(now time.Time, peer NodeID, directory string) Output {
 
 // noteDirectory remembers a member that shows another directory than the configuration names, until it shows the right one.
 func (n *Node) noteDirectory(peer NodeID, directory string) {
-	if directory == "" {
+	if directory == "" || n.isUnrelated(peer) {
 		return
 	}
 	if !n.lineage.contradicts(peer, directory) {

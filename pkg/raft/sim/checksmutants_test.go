@@ -34,6 +34,7 @@ func TestChecks_Mutants(t *testing.T) {
 		{StorageRecovers, "dir-not-synced", []string{"n", " cannot start: "}},
 		{OneHistory, "second-cluster-mixes", []string{"n", " cluster"}},
 		{OneHistory, "more-peers-found-again", []string{"n", " founds a second cluster"}},
+		{StorageRecovers, "stranger-stops-founders", []string{"in the second cluster, ", "as if it had lost its disk"}},
 		{FreshReads, "read-unconfirmed", []string{"n", " serves read #", " from index "}},
 		{FreshReads, "read-shares-index", []string{"n", " serves read #", " from index "}},
 		{HeartbeatLimit, "heartbeat-storm", []string{"n", " sends n", " 11 heartbeats within "}},

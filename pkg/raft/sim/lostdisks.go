@@ -114,10 +114,16 @@ func (l *diskLoss) checkFoundersStop() {
 	}
 	l.r.advance(liveLimit, func() bool { return !slices.ContainsFunc(l.wiped, exposed) })
 	for _, s := range l.wiped {
-		s.start()
 		if exposed(s) {
 			l.r.broken(OneHistory, "%s goes on, although another founder knows that it has lost its directory", s.id)
 		}
+	}
+	for _, s := range l.wiped {
+		s.start()
+	}
+	leadsAgain := func(s *server) bool { return s.leads() && exposed(s) }
+	if l.r.advance(lossTime, func() bool { return slices.ContainsFunc(l.wiped, leadsAgain) }) {
+		l.r.broken(OneHistory, "a founder that has lost its directory leads after a restart\n%s", l.r.standings())
 	}
 }
 

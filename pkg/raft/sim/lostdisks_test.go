@@ -79,6 +79,10 @@ func historyBreaches() []breach {
 		{OneHistory, "a sound peer is reported", staged(4*time.Second, func(r *run) {
 			r.servers[0].observe(protocol.SecondClusterFound{Peer: "n2"})
 		}), []string{"n1 reports that n2 is in a second cluster"}},
+		{OneHistory, "a survivor is taken for an unrelated node", staged(4*time.Second, func(r *run) {
+			r.plan.Wiped = []int{0}
+			r.servers[0].observe(protocol.UnrelatedPeerFound{UnrelatedPeer: protocol.UnrelatedPeer{Peer: "n2"}})
+		}), []string{"n1 takes n2 for a node of an unrelated cluster"}},
 		{OneHistory, "another cluster's leader is followed", staged(4*time.Second, func(r *run) {
 			r.loss.old = map[string]bool{follower(r).directory: true}
 			r.advance(time.Second, never)

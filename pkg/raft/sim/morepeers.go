@@ -20,11 +20,18 @@ type PeersMistake string
 const (
 	WhileUp   PeersMistake = "while-up"   // the old nodes run, so the new ones must found nothing
 	WhileDown PeersMistake = "while-down" // the old nodes start later, so the new ones found a cluster, and must then report the old one
+
+	// Crossed is another mistake: the new nodes have the old names, and the address of one old node. Both clusters must go on.
+	Crossed PeersMistake = "crossed"
 )
 
 // nameMorePeers runs the last phase of a plan with MorePeers.
 func (r *run) nameMorePeers() {
 	if r.failure != nil || r.plan.MorePeers == "" || !r.awaitQuiet() {
+		return
+	}
+	if r.plan.MorePeers == Crossed {
+		r.cross()
 		return
 	}
 	old := slices.Clone(r.servers)

@@ -118,7 +118,7 @@ func (n *network) arrive(from, to *server, life int, sent time.Duration, m proto
 			n.trace(Delivery{Message: m, Sent: sent, promise: p})
 			delete(to.calls, m.RequestID)
 			to.receive(m)
-			n.r.oracle.answered(to, m)
+			to.r.oracle.answered(to, m)
 		})
 		return
 	}

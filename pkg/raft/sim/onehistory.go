@@ -23,6 +23,9 @@ func (s *server) receive(m protocol.Message) {
 }
 
 func (s *server) isFromOtherCluster(m protocol.Message) bool {
+	if s.r.crossing != nil {
+		return s.r.crossing.isCrossed(s, m)
+	}
 	loss := &s.r.loss
 	return loss.old != nil && loss.old[m.FromDirectory] != loss.old[s.directory]
 }
@@ -44,7 +47,7 @@ func (s *server) checkUntouched(m protocol.Message, before protocol.Status, out 
 // foundSecondCluster checks a report. Within one cluster, it is right only if all members that one of the two nodes knew have been
 // replaced. If a leader is adding such a node, the operator empties its directory, as the report advises.
 func (s *server) foundSecondCluster(peer *server) {
-	if s.r.loss.hasWiped(s) != s.r.loss.hasWiped(peer) {
+	if s.r.crossing != nil || s.r.loss.hasWiped(s) != s.r.loss.hasWiped(peer) {
 		return
 	}
 	for _, m := range s.Configuration().Members {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"math/rand/v2"
 	"time"
 
@@ -145,9 +146,15 @@ func (f *faults) removeWiped() {
 	f.ask(leader, protocol.Change{Remove: []protocol.NodeID{f.wiped.id}})
 }
 
-// otherDirectory handles a node that stops because the cluster knows it by another data directory.
-func (f *faults) otherDirectory(s *server) {
-	if err := s.log.Bar(); err != nil {
+// otherDirectory handles a node that stops because the cluster knows it by another data directory. Like raftnode, it only notes
+// the stop if the node has not called that cluster itself. No operator corrects an address here, so any other bar lasts.
+func (f *faults) otherDirectory(s *server, cause error) {
+	other, _ := errors.AsType[*protocol.OtherDirectoryError](cause)
+	var conditions []string
+	if !other.IsCertain && len(other.Called) == 0 {
+		conditions = []string{"called"}
+	}
+	if err := s.log.BarWith(conditions); err != nil {
 		s.storageFailed(err)
 	}
 	s.stop("its cluster knows it by another directory")

@@ -61,7 +61,7 @@ func Draw(seed uint64) Plan {
 	}
 	p.drawWiped(stream(seed, "wiped", 0))
 	if len(p.Wiped) == 0 {
-		p.MorePeers = one(stream(seed, "more peers", 0), WhileUp, WhileDown, "", "", "", "", "", "")
+		p.MorePeers = one(stream(seed, "more peers", 0), WhileUp, WhileDown, Crossed, "", "", "", "", "")
 	}
 	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
 	return p

@@ -41,8 +41,8 @@ func (p Plan) Validate() error {
 			return fmt.Errorf("plan: wiped: there is no node %d", node)
 		}
 	}
-	if !slices.Contains([]PeersMistake{"", WhileUp, WhileDown}, p.MorePeers) {
-		return fmt.Errorf("plan: morepeers is %q: write %s or %s", p.MorePeers, WhileUp, WhileDown)
+	if !slices.Contains([]PeersMistake{"", WhileUp, WhileDown, Crossed}, p.MorePeers) {
+		return fmt.Errorf("plan: morepeers is %q: write %s, %s or %s", p.MorePeers, WhileUp, WhileDown, Crossed)
 	}
 	if p.MorePeers != "" && len(p.Wiped) > 0 {
 		return fmt.Errorf("plan: both wiped and morepeers (%s) end the run: remove one of them", p.MorePeers)

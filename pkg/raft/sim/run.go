@@ -11,7 +11,7 @@ import (
 
 // run is one cluster under one plan.
 type run struct {
-	queue
+	*queue
 	o    Options
 	plan Plan
 
@@ -24,6 +24,7 @@ type run struct {
 	history  history
 	faults   faults
 	loss     diskLoss
+	crossing *crossing // nil: no second cluster has the same names
 
 	digest     digest
 	operations uint64 // number of operations that have begun
@@ -67,7 +68,7 @@ func panicCheck(v any) string {
 }
 
 func newRun(o Options, plan Plan) *run {
-	r := &run{o: o, plan: plan, byID: map[protocol.NodeID]*server{}, counts: map[string]int{}}
+	r := &run{queue: &queue{}, o: o, plan: plan, byID: map[protocol.NodeID]*server{}, counts: map[string]int{}}
 	r.network = newNetwork(r)
 	r.oracle = newOracle(r)
 	r.liveness.r = r

@@ -148,8 +148,9 @@ func (s *server) options(found storage.Recovered) protocol.Options {
 	t := s.r.plan.Tuning
 	return protocol.Options{
 		ID: s.id, Members: found.Bootstrap, Rand: rand.New(rand.NewPCG(s.rand.Uint64(), 1)),
-		Identity: protocol.Identity{Directory: found.DirectoryID, Address: s.address},
-		MaxBatch: t.MaxBatch, MaxInflight: t.MaxInflight, MaxPendingBytes: t.MaxPendingBytes, MaxSnapshotSenders: t.SnapshotSenders,
+		Identity:   protocol.Identity{Directory: found.DirectoryID, Address: s.address},
+		WasAccused: len(found.BarredWith) > 0,
+		MaxBatch:   t.MaxBatch, MaxInflight: t.MaxInflight, MaxPendingBytes: t.MaxPendingBytes, MaxSnapshotSenders: t.SnapshotSenders,
 		SnapshotEntries: t.SnapshotEntries, SnapshotBytes: t.SnapshotBytes, SnapshotKeep: t.SnapshotKeep, SnapshotChunkBytes: t.ChunkBytes,
 		LogMemoryBytes: t.LogMemoryBytes, MinFreeBytes: cmp.Or(t.MinFreeBytes, -1), MaxApply: t.ApplyBatch, LeaseReads: t.LeaseReads,
 		DisablePreVote: t.DisablePreVote, DisableStickiness: t.DisablePreVote, DisableCheckQuorum: t.DisablePreVote,
@@ -187,7 +188,7 @@ func (s *server) input(give engine.Input) {
 func (s *server) change(change func(now time.Time) protocol.Output) {
 	s.step(change)
 	if s.up && s.Role() == protocol.Leader {
-		for _, peer := range s.r.servers {
+		for _, peer := range s.r.reachable() {
 			if peer != s {
 				s.replicate(peer.id)
 			}
@@ -217,7 +218,7 @@ func (s *server) step(change func(now time.Time) protocol.Output) {
 	out := change(s.r.time())
 	s.oracle().stepped(s, before)
 	if errors.Is(out.Err, protocol.ErrOtherDirectory) {
-		s.r.faults.otherDirectory(s)
+		s.r.faults.otherDirectory(s, out.Err)
 		return
 	}
 	if out.Err != nil {
@@ -250,7 +251,7 @@ func (s *server) deliver(out protocol.Output) {
 func (s *server) settle() {
 	due := s.Deadline()
 	if s.Role() == protocol.Leader {
-		for _, peer := range s.r.servers {
+		for _, peer := range s.r.reachable() {
 			if at := s.ReplicateDeadline(peer.id); !at.IsZero() && at.Before(due) {
 				due = at
 			}

@@ -25,6 +25,10 @@ func (s *server) observe(e protocol.Event) {
 		o.commits(s, e)
 	case protocol.SecondClusterFound:
 		s.foundSecondCluster(s.r.byID[e.Peer])
+	case protocol.UnrelatedPeerFound:
+		if s.r.crossing == nil && len(s.r.plan.Wiped) > 0 {
+			s.r.broken(OneHistory, "%s takes %s for a node of an unrelated cluster, although disks were lost", s.id, e.Peer)
+		}
 	case protocol.ProtocolViolated:
 		if s.r.counts["disks lost"] > 0 && strings.Contains(e.What, "directory") {
 			break // this is how a node learns that it lost its disk

@@ -83,7 +83,7 @@ func (l *Log) load() (Recovered, error) {
 	if err := m.checkOwner(l.options); err != nil {
 		return Recovered{}, err
 	}
-	barred, err := isBarred(l.dir, m)
+	barred, conditions, err := readBar(l.dir, m)
 	if err != nil {
 		return Recovered{}, err
 	}
@@ -122,7 +122,8 @@ func (l *Log) load() (Recovered, error) {
 		return Recovered{}, err
 	}
 	found.ClusterID, found.Bootstrap, found.State.Applied = m.Cluster, m.Bootstrap, applied
-	found.Barred = barred
+	found.Barred = barred && len(conditions) == 0
+	found.BarredWith = conditions
 	if err := l.snapshots.removeUnused(unused); err != nil {
 		return Recovered{}, err
 	}

@@ -60,6 +60,7 @@ type Recovered struct {
 	TornFile    string            // the segment that had the torn write, relative to the data directory
 	TornCopy    string            // the file with a copy of the torn write; empty if all its bytes were zero
 	Barred      bool              // Log.Bar was called: do not start a node on this directory
+	BarredWith  []string          // the lines of Log.BarWith: start a node only if none of them applies any more
 }
 
 func (o Options) withDefaults() Options {

@@ -32,9 +32,9 @@ func flagGroupsOf(cmd *cobra.Command) []flagGroup {
 	case "checklist", "hunt":
 		return everyday("suite for first suite-service one-test tests faults dir")
 	case "test", "validate":
-		return everyday("suite suite-service one-test tests seed")
+		return everyday("suite suite-service one-test tests seed count")
 	case "run":
-		return everyday("seed set")
+		return everyday("seed count set")
 	case "up":
 		return everyday("publish free-ports foreground dir system")
 	case "check":

@@ -23,6 +23,7 @@ func newRunCommand() *cobra.Command {
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 	}
 	addRunFlags(cmd, &c)
+	addCount(cmd, &c)
 	cmd.Flags().StringArrayVar(&set, "set", nil, "run nodes with this flag, as in heartbeat-interval=80ms; with several values, as in 80ms,120ms, compare them")
 	cmd.ValidArgsFunction = completeNames
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {
@@ -33,7 +34,7 @@ func newRunCommand() *cobra.Command {
 		if c.Settings, err = sweep.Parse(set); err != nil {
 			return usage("--set %w", err)
 		}
-		if len(sweep.Combinations(c.Settings)) > 1 && !cmd.Flags().Changed("parallel") {
+		if len(sweep.Combinations(c.Settings)) > 1 && c.Count == 1 && !cmd.Flags().Changed("parallel") {
 			c.Parallel = 1 // runs at the same time would slow each other down
 		}
 		sys, err := launch.FindSystem(launch.OwnNode)
@@ -41,7 +42,7 @@ func newRunCommand() *cobra.Command {
 			return err
 		}
 		chosen = slices.DeleteFunc(chosen, func(s launch.Scenario) bool { return s.Optional && len(s.Missing(sys)) > 0 }) // without a word
-		if err := shareProcessors(min(c.Parallel, len(chosen))); err != nil {
+		if err := shareProcessors(min(c.Parallel, len(chosen)*c.Count)); err != nil {
 			return err
 		}
 		return runScenarios(cmd, c, sys, chosen)
@@ -58,6 +59,9 @@ func runScenarios(cmd *cobra.Command, c launch.Choices, sys *system.System, chos
 	}
 	held, hold, err := holdOptions(cmd)
 	if err != nil {
+		return err
+	}
+	if err := checkCount(c.Count, hold); err != nil {
 		return err
 	}
 	s, err := launch.New(c, sys, chosen, cmd.OutOrStdout())

@@ -30,6 +30,7 @@ func newTestCommand() *cobra.Command {
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 	}
 	addRunFlags(cmd, &c)
+	addCount(cmd, &c)
 	addMachines(cmd, &c)
 	addVariant(cmd, &c.Variant)
 	cmd.Flags().StringSliceVar(&c.MustFail, "must-fail", nil, "the system has a known bug: pass if one of these checks fails")

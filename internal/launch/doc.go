@@ -5,7 +5,7 @@
 //
 //	Trials  runs of any plan, with their follow-ups: see package trial
 //	Judge   one scenario, with a report for each try
-//	Run     all scenarios, with the summary
+//	Run     all scenarios, once or as a series of Count runs each, with the summary
 //
 // The package also names the folders of results, and writes the files that sum them up. A mistake of the user is a [shell.UsageError].
 package launch

@@ -1,6 +1,7 @@
 package launch
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -83,29 +84,52 @@ func concludeAgain(r *runfolder.Result) {
 
 // adviseOnKnown prints an entry for each new finding, and names the entries whose fault was made without their failure.
 func (s *Launcher) adviseOnKnown(results []runfolder.Result, screen *terminal.Terminal) {
+	var all knownFindings
+	for _, r := range results {
+		all.add(s, r)
+	}
+	all.advise(s, screen)
+}
+
+// knownFindings collects what runs show about the list of known findings. It holds nothing twice, because a series has many runs.
+type knownFindings struct {
+	seen []known.Sighting
+	news []known.Sighting // those that the list does not accept
+	made []string         // names of faults
+}
+
+func (k *knownFindings) add(s *Launcher, r runfolder.Result) {
 	if s.KnownFindings == "" {
 		return
 	}
-	var seen, news []known.Sighting
-	var made []string
-	for _, r := range results {
-		if r.Verdict != check.Unknown {
-			made = append(made, known.FaultNames(s.System, r.Faults, 0)...)
-		}
-		for _, f := range r.Findings {
-			own := s.sightingsOf(f, r.Faults)
-			seen = append(seen, own...)
-			if r.Listed {
-				news = append(news, s.Accepted.Unlisted(own)...)
-			}
+	if r.Verdict != check.Unknown {
+		k.made = appendNew(k.made, known.FaultNames(s.System, r.Faults, 0))
+	}
+	for _, f := range r.Findings {
+		own := s.sightingsOf(f, r.Faults)
+		k.seen = appendNew(k.seen, own)
+		if r.Listed {
+			k.news = appendNew(k.news, s.Accepted.Unlisted(own))
 		}
 	}
-	if text := known.Proposal(news); text != "" {
+}
+
+func appendNew[T any](list, more []T) []T {
+	for _, x := range more {
+		if !slices.ContainsFunc(list, func(old T) bool { return reflect.DeepEqual(old, x) }) {
+			list = append(list, x)
+		}
+	}
+	return list
+}
+
+func (k *knownFindings) advise(s *Launcher, screen *terminal.Terminal) {
+	if text := known.Proposal(k.news); text != "" {
 		screen.Table(text)
 	}
-	_, stale := s.Accepted.Split(seen)
+	_, stale := s.Accepted.Split(k.seen)
 	for _, e := range stale {
-		if e.HasFault(made) {
+		if e.HasFault(k.made) {
 			screen.Warn(e.StaleNote())
 		}
 	}

@@ -37,6 +37,7 @@ type Choices struct {
 	Standing   bool          // the system only stays up, so no tests run
 	Holder     *trial.Holder // keeps the nodes of a failed run; may be nil
 	Parallel   int
+	Count      int // how often Run runs each scenario; 0: once
 	Tries      int // maximum number of tries while a scenario's verdict is unknown
 	StepPause  time.Duration
 	Settings   []sweep.Setting // each scenario runs with each combination of these values

@@ -94,6 +94,10 @@ func WriteIndex(run page.Index, folder string, results []runfolder.Result, scree
 		run.Totals = append(run.Totals, page.Total(total))
 	}
 	run.Warnings = terminal.WarningLines(results...)
+	return writeIndexPage(run, folder, screen)
+}
+
+func writeIndexPage(run page.Index, folder string, screen *terminal.Terminal) string {
 	path := filepath.Join(folder, indexFile)
 	if err := WriteFile(path, func(w io.Writer) error { return page.WriteIndex(w, run) }); err != nil {
 		screen.Warn("cannot write the list of reports: " + err.Error())

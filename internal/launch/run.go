@@ -19,6 +19,9 @@ import (
 
 // Run runs the scenarios in a new folder, up to Parallel at the same time. It prints each result and the summary, and returns the verdict.
 func (s *Launcher) Run(ctx context.Context, out io.Writer) (check.Verdict, error) {
+	if s.Count > 1 {
+		return s.runSeries(ctx, out)
+	}
 	started := time.Now()
 	folder, err := s.CreateFolder()
 	if err != nil {

@@ -24,7 +24,8 @@ import (
 
 // Judge settles the verdict of a scenario. Each try has a new subfolder. Judge prints and reports each try, and returns the last.
 func (s *Launcher) Judge(ctx context.Context, one Scenario, folder string, screen *terminal.Terminal) (runfolder.Result, error) {
-	t := &tries{launcher: s, one: one, folder: folder, screen: screen}
+	t := &tries{launcher: s, one: one, folder: folder, screen: screen, seed: s.Seed}
+	t.retried = func(r runfolder.Result) { terminal.Retried(screen, r) }
 	t.watcher = s.watcherOf(ctx, t.name())
 	result, err := t.end(t.settle(ctx))
 	if !runfolder.NeverBegan(result) { // the summary counts those
@@ -43,10 +44,15 @@ type tries struct {
 	folder   string
 	screen   *terminal.Terminal
 	watcher  func(runner.Live) (runner.Observer, error) // may be nil
+	seed     uint64                                     // of the first try
+	retried  func(runfolder.Result)                     // shows a try that another one follows
 	present  trial.Spec
+
+	label        string // tells the runs of a series apart
+	discardsPass bool   // the caller deletes the folder after a pass, so it needs no report
 }
 
-func (t *tries) name() string { return t.one.Name + t.one.settings }
+func (t *tries) name() string { return t.one.Name + t.one.settings + t.label }
 
 func (t *tries) settle(ctx context.Context) (c trial.Case, err error) {
 	defer func() {
@@ -54,7 +60,7 @@ func (t *tries) settle(ctx context.Context) (c trial.Case, err error) {
 			err = fmt.Errorf("%s: panic: %v\n%s", t.one.Name, p, debug.Stack())
 		}
 	}()
-	t.present = t.spec(1, seedOfTry(t.launcher.Seed, 1))
+	t.present = t.spec(1, seedOfTry(t.seed, 1))
 	if ctx.Err() != nil {
 		c.Result = runfolder.Result{Verdict: check.Unknown, Summary: "not run: interrupted", Interrupted: true}
 		return c, nil
@@ -91,9 +97,9 @@ func (t *tries) terms() trial.Terms {
 
 func (t *tries) next(ended trial.Case) trial.Spec {
 	result, _ := t.end(ended, nil) // only a try that could not run has an error
-	terminal.Retried(t.screen, result)
+	t.retried(result)
 	try := t.present.Try + 1
-	seed := seedOfTry(t.launcher.Seed, try)
+	seed := seedOfTry(t.seed, try)
 	if ended.KeepsSeed() {
 		seed = t.present.Seed
 	}
@@ -136,7 +142,9 @@ func (t *tries) end(c trial.Case, err error) (runfolder.Result, error) {
 	result.Again = t.present.Again
 	result.Notes = labnode.Cite(s.Notes, t.one.Notes)
 	if hasRun && result.Folder != "" {
-		writeReport(&result, s.hasIndex, t.screen)
+		if !t.discardsPass || result.Verdict != check.Pass {
+			writeReport(&result, s.hasIndex, t.screen)
+		}
 		s.acceptKnown(t.one.Plan, &result, leftUndone)
 		s.deleteData(result, t.screen)
 	}

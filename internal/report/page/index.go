@@ -34,6 +34,7 @@ type Index struct {
 
 	Warnings []string // one line each, with its scenario
 	Totals   []Total
+	Examples map[string][]Example // of scenarios that ran many times, by the name of their entry
 }
 
 // Total is one figure of the whole run.
@@ -57,6 +58,9 @@ type Entry struct {
 	figures        view.Figures
 	strip          *strip // nil: nobody has led, and there were no faults
 }
+
+// Example stands for the runs of a scenario that did not pass for the same reason. Its link may be empty.
+type Example struct{ Title, Story, Again, Link string }
 
 // EntryOf returns the entry of a result, without its link.
 func EntryOf(r runfolder.Result) Entry {

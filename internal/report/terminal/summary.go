@@ -36,12 +36,15 @@ func (t *Terminal) Summary(results []runfolder.Result, where string, took time.D
 	if neverBegan > 0 {
 		t.printParagraph([]string{fmt.Sprintf("interrupted; %d not run, and counted as unknown", neverBegan)})
 	}
+	t.printLastLine(len(names[check.Pass]), len(names[check.Fail]), len(names[check.Unknown])+neverBegan, took, where)
+}
+
+func (t *Terminal) printLastLine(passed, failed, unknown int, took time.Duration, where string) {
 	skipped := ""
 	if t.skipped > 0 {
 		skipped = fmt.Sprintf(", %d skipped", t.skipped)
 	}
-	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown%s in %.1fs; %s\n",
-		len(names[check.Pass]), len(names[check.Fail]), len(names[check.Unknown])+neverBegan, skipped, took.Seconds(), where))
+	t.print(fmt.Sprintf("\n%d passed, %d failed, %d unknown%s in %.1fs; %s\n", passed, failed, unknown, skipped, took.Seconds(), where))
 }
 
 func (t *Terminal) printParagraph(lines []string) {

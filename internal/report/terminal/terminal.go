@@ -64,6 +64,7 @@ type Terminal struct {
 	begun   []string    // their names, in order
 	err     error       // first error of out
 	silence *time.Timer // see watchSilence
+	counts  string      // of a series, drawn below the running scenarios; "": this is none
 	parts   parts
 	table   *table // nil: every row is in words
 }
@@ -95,7 +96,7 @@ func (t *Terminal) Started(name string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	l := line{name: name, since: time.Now()}
-	if !slices.Contains(t.begun, name) { // another try keeps its number
+	if t.hasMany() && !slices.Contains(t.begun, name) { // another try keeps its number
 		t.begun = append(t.begun, name)
 	}
 	if t.hasMany() {
@@ -105,7 +106,7 @@ func (t *Terminal) Started(name string) {
 	switch {
 	case t.style.Live:
 		t.draw(true)
-	case t.hasMany():
+	case t.hasMany() || t.counts != "":
 		t.watchSilence()
 	default:
 		t.print("run   " + name + "\n")
@@ -297,6 +298,9 @@ func (t *Terminal) draw(force bool) {
 		for _, part := range t.wrapWait(l.progress.Waiting) {
 			t.drawLine(part)
 		}
+	}
+	if t.counts != "" {
+		t.drawLine(t.counts)
 	}
 }
 

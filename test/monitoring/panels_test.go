@@ -78,7 +78,7 @@ func (s *server) showsWhatHappened(q query, start time.Time, expr string) []seri
 	var shown []series
 	s.await("data on panel "+q.title, func() bool {
 		shown = s.since(start, expr)
-		return highest(shown) > 0 || slices.Contains(mayBeZero, q.title) && (len(shown) > 0 || q.field.NoValue != "")
+		return highest(shown) > 0 || slices.Contains(mayBeZero, q.title) && (len(shown) > 0 || strings.HasPrefix(q.field.NoValue, "None"))
 	})
 	limits := map[string]float64{"Broken rules of Raft": 0, "Heartbeats beyond the limit": 0, "Most heartbeats in any one second": 10}
 	if limit, limited := limits[q.title]; limited && highest(shown) > limit {

@@ -4,8 +4,11 @@ import "fmt"
 
 // The queries in this file follow the definition of churn in internal/evidence/churn. test/monitoring compares the two.
 
-// hasBeenLed has a value once the cluster has had a leader: only a leader appends entries.
-func hasBeenLed(offset string) string { return highest("raft_last_log_index", offset) + " > 0" }
+// hasBeenLed has a value once the cluster has had a leader: only a leader appends entries. A lab's node cannot see its log, so there the
+// sign is that a node has known a leader.
+func hasBeenLed(offset string) string {
+	return fmt.Sprintf("(%s or %s) > 0", highest("raft_last_log_index", offset), highest("raft_leader_changes_total", offset))
+}
 
 // leaderChanges counts the elections that were won in the chosen time, apart from the first.
 func leaderChanges() string {
@@ -21,7 +24,8 @@ func scrapedLeaderChanges() string {
 	isLaterTerm := highestOfPresent("raft_last_won_term", "") + " > " + highestOfPresent("raft_last_won_term", stepBefore)
 	ofLaterTerms := fmt.Sprintf("sum(%s) and %s and %s", riseInStep(wins), isLaterTerm, hasBeenLed(stepBefore))
 	// The nodes are scraped at different times, so a win can show after a later one. It is not the first if its process had entries before.
-	hadEntries := lastKnown(inCluster("raft_last_log_index"), "1h", stepBefore) + " > 0"
+	before := func(metric string) string { return lastKnown(inCluster(metric), "1h", stepBefore) }
+	hadEntries := fmt.Sprintf("(%s or %s) > 0", before("raft_last_log_index"), before("raft_leader_changes_total"))
 	ofEarlierTerms := fmt.Sprintf("sum((%s - %s) and on (node, instance) %s unless on (node, instance) %s)", wins(""), wins(stepBefore), hadEntries, restartedInStep())
 	return sumOfSteps(fmt.Sprintf("(%s) or %s or 0 * %s", ofLaterTerms, ofEarlierTerms, highest("raft_term", "")))
 }

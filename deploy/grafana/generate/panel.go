@@ -107,8 +107,8 @@ func (p panel) buildSeries(id uint32) *timeseries.PanelBuilder {
 	case points:
 		b.DrawStyle(common.GraphDrawStylePoints).PointSize(6).ShowPoints(common.VisibilityModeAlways)
 	}
-	if p.rare || p.drawing == bars || p.drawing == points {
-		b.NoValue("None")
+	if text := p.emptyText(); text != "" {
+		b.NoValue(text)
 	}
 	if p.max != nil {
 		b.Max(*p.max)
@@ -161,6 +161,9 @@ func (p panel) buildLanes(id uint32) *statetimeline.PanelBuilder {
 			Mode(common.TooltipDisplayModeMulti).Sort(common.SortOrderNone)).
 		Legend(common.NewVizLegendOptionsBuilder().
 			DisplayMode(common.LegendDisplayModeList).Placement(common.LegendPlacementBottom).ShowLegend(true))
+	if text := p.emptyText(); text != "" {
+		b.NoValue(text)
+	}
 	for i, q := range p.queries {
 		b.WithTarget(q.build(i))
 	}
@@ -180,6 +183,9 @@ func (p panel) buildHeat(id uint32) *heatmap.PanelBuilder {
 		YAxis(heatmap.NewYAxisConfigBuilder().Unit(p.unit).AxisPlacement(common.AxisPlacementLeft)).
 		Tooltip(heatmap.NewHeatmapTooltipBuilder().Mode(common.TooltipDisplayModeSingle)).
 		HideLegend()
+	if text := p.emptyText(); text != "" {
+		b.NoValue(text)
+	}
 	for i, q := range p.queries {
 		b.WithTarget(q.build(i).Format(prometheus.PromQueryFormatHeatmap))
 	}

@@ -38,3 +38,17 @@ func TestHeartbeatRate_NodeWithoutSamplesIsNoPass(t *testing.T) {
 		t.Errorf("%+v", f)
 	}
 }
+
+func TestHeartbeatRate_ProxyJudgesALab(t *testing.T) {
+	for perSecond, want := range map[float64]check.Verdict{10: check.Pass, 20: check.Fail} {
+		run := scrapedRun(11)
+		for i := range 5 {
+			series := map[string]float64{watchedFrames + `{link="n1->n2",watch="heartbeat"}`: perSecond * float64(i)}
+			run.Proxy = append(run.Proxy, observe.Sample{Mono: int64(i+1) * second, Series: series})
+		}
+		f := judgeOf(t, "heartbeat-rate")(t.Context(), run)
+		if f.Verdict != want || (want == check.Pass && len(f.Notes) != 1) {
+			t.Errorf("%v a second: %+v", perSecond, f)
+		}
+	}
+}

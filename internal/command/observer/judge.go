@@ -26,7 +26,9 @@ func judge(ctx context.Context, seen *observation) []check.Finding {
 			findings = append(findings, heartbeats(seen, c.Judge(ctx, seen.run)))
 		case "commit-progress":
 			findings = append(findings, withFailedWrites(progress(seen, c.Judge(ctx, seen.run)), seen.writes))
-		case "commit-monotonic", "applied-behind-commit", "election-safety", "term-monotonic":
+		case "applied-behind-commit":
+			findings = append(findings, indexOrder(seen, c.Judge(ctx, seen.run)))
+		case "commit-monotonic", "election-safety", "term-monotonic":
 			findings = append(findings, c.Judge(ctx, seen.run))
 		}
 	}
@@ -105,6 +107,14 @@ func leadership(seen *observation) check.Finding {
 func heartbeats(seen *observation, f check.Finding) check.Finding {
 	if len(seen.members) == 1 && f.Verdict == check.Unknown {
 		return finding(f.Check, check.NotObserved, "a single node sends no heartbeats")
+	}
+	return f
+}
+
+// indexOrder corrects a pass that means nothing. A lab's node cannot see its log, and takes the applied index for the commit index.
+func indexOrder(seen *observation, f check.Finding) check.Finding {
+	if f.Verdict == check.Pass && !seen.hasSeen(lastIndexMetric) {
+		return finding(f.Check, check.NotObserved, "the nodes do not report the indexes of their logs")
 	}
 	return f
 }

@@ -44,6 +44,18 @@ func (o *observation) final(name string) map[string]float64 {
 	return samples[len(samples)-1].Series
 }
 
+// hasSeen reports whether any sample has a series.
+func (o *observation) hasSeen(key string) bool {
+	for _, samples := range o.run.Samples {
+		for _, s := range samples {
+			if _, has := s.Series[key]; has {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // commitAt returns the highest commit index that any node had reported by a moment.
 func (o *observation) commitAt(mono int64) float64 {
 	highest := 0.0

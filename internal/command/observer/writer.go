@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -12,6 +13,7 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/base/sleep"
+	"whitewater/internal/network/web"
 )
 
 // writes is the result of --write.
@@ -32,7 +34,7 @@ func writeUntil(ctx context.Context, c *client, nodes []node, key string, end ti
 	for turn := 0; ; {
 		target := nodes[turn%len(nodes)]
 		answer, err := c.send(context.WithoutCancel(ctx), http.MethodPut, target.url+"/v1/kv/"+url.PathEscape(key), strconv.Itoa(w.acknowledged))
-		isRedirect := answer.Status == http.StatusTemporaryRedirect
+		isRedirect := pointsElsewhere(answer)
 		w.longestGap = max(w.longestGap, time.Since(acknowledgedAt))
 		switch {
 		case err != nil:
@@ -60,4 +62,11 @@ func writeUntil(ctx context.Context, c *client, nodes []node, key string, end ti
 			return w
 		}
 	}
+}
+
+// pointsElsewhere reports whether a node has only said that it does not lead. A lab's node says so without a redirect.
+func pointsElsewhere(answer web.Answer) bool {
+	var body struct{ Error string }
+	isNotLeader := json.Unmarshal(answer.Body, &body) == nil && body.Error == "not_leader"
+	return isNotLeader || answer.Status == http.StatusTemporaryRedirect
 }

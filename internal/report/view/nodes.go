@@ -35,8 +35,11 @@ func (r *reader) nodes() {
 		r.run.Nodes = append(r.run.Nodes, r.node(s, n, lost))
 		written = written || len(r.lives.events[n.ID]) > 0
 	}
-	if !written && s.Has(system.Copies) {
+	switch {
+	case !written && s.Has(system.Copies):
 		r.run.missing("The nodes write no events, so their votes, indexes and snapshots are not shown.")
+	case written && !s.Has(system.EventLog):
+		r.run.missing("The nodes do not report their votes and logs. An entry is shown as committed when the node has applied it.")
 	}
 }
 
@@ -48,10 +51,10 @@ func (r *Run) nodeIDs() (ids []string) {
 	return ids
 }
 
-// started returns the nodes in order. Events is set only for a complete event log, not for a list of what a node applied.
+// started returns the nodes in order. Events is set only for a log with every role, not for a list of what a node applied.
 func (r *reader) started(s *system.System) []runfolder.Node {
 	nodes := slices.Clone(r.course.Nodes)
-	if !s.Has(system.EventLog) {
+	if !s.LogsRoles() {
 		for i := range nodes {
 			nodes[i].Events = ""
 		}
@@ -68,8 +71,13 @@ func (r *reader) node(s *system.System, n runfolder.Node, lost []uint64) Node {
 			if e.Event == observe.EventStart && d.last.Seq != 0 {
 				b.down(d.last.Mono, e.Mono)
 			}
-			b.event(e)
-			d.add(e)
+			if s.Has(system.EventLog) {
+				b.event(e)
+				d.add(e)
+			} else {
+				b.labEvent(e)
+				d.last = observe.Event{Seq: e.Seq, Mono: e.Mono} // a start without indexes would read as an empty log
+			}
 		})
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			r.run.missing("The events of %s are incomplete: %v.", n.ID, err)
@@ -129,8 +137,13 @@ func (b *laneBuilder) event(e observe.Event) {
 	if e.Event != observe.EventWipe {
 		b.become(at, role, e.Term)
 	}
-	if text := describe(e); text != "" && len(b.node.Events) < maxEvents {
-		b.node.Events = append(b.node.Events, Event{At: at, Kind: e.Event, Text: text})
+	b.list(e, describe(e))
+}
+
+// list adds an event to those of the node, unless its text is empty.
+func (b *laneBuilder) list(e observe.Event, text string) {
+	if text != "" && len(b.node.Events) < maxEvents {
+		b.node.Events = append(b.node.Events, Event{At: b.since(e.Mono), Kind: e.Event, Text: text})
 	}
 }
 

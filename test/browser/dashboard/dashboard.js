@@ -43,7 +43,7 @@ function draw(row, panel) {
   add(element, "h3", panel.title);
   add(element, "small", panel.description);
   const series = panel.targets.flatMap((target) => answer(target.expr, target.legendFormat));
-  element.dataset.drawn = panel.fieldConfig.defaults.noValue !== undefined;
+  element.dataset.drawn = panel.fieldConfig.defaults.noValue?.startsWith("None") ?? false;
   if (!series.length) return add(element, "p", panel.fieldConfig.defaults.noValue ?? "No data", "empty");
   if (panel.type === "stat") {
     element.dataset.drawn = true;

@@ -85,6 +85,8 @@ type Cluster struct {
 	Directories []string `json:"directories,omitempty"`
 	// Strangers are set by Merge.
 	Strangers []Stranger `json:"strangers,omitempty"`
+
+	failedCalls []failedCall // set by Merge
 }
 
 // Node returns the node with this id, or nil.

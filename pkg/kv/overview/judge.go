@@ -28,6 +28,7 @@ func (c *Cluster) Judge() {
 	c.Problems = append([]string{}, c.secondClusters()...)
 	if !c.Quorum {
 		c.Problems = append(c.Problems, c.whyNoQuorum())
+		c.Problems = append(c.Problems, c.unreachedPeers()...)
 	}
 	if stall := c.Stall(); stall != nil {
 		c.Problems = append(c.Problems, stall.Describe(c.Leader))
@@ -78,6 +79,9 @@ func (c *Cluster) whyNoQuorum() string {
 	answers := func(id protocol.NodeID) bool { return c.Node(id).State != nil && !c.isWiped(id) }
 	if members.Decides(answers) && len(c.slowCalls()) > 0 {
 		return "The nodes have no leader, because their calls are too slow for their timeouts."
+	}
+	if members.Decides(answers) && c.isSplit() {
+		return "The nodes run, but have no leader, because they cannot reach each other. Check their addresses, and any proxy between them."
 	}
 	if members.Decides(answers) {
 		return "The nodes have not elected a leader yet. If this takes more than a few seconds, they cannot reach each other."

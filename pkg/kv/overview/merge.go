@@ -18,6 +18,7 @@ type Stranger struct {
 func Merge(views []Cluster) Cluster {
 	merged := views[max(0, slices.IndexFunc(views, func(v Cluster) bool { return v.Quorum }))]
 	merged.Nodes = slices.Clone(merged.Nodes)
+	merged.failedCalls = nil
 	var strangers []Stranger
 	for _, v := range views {
 		asked := v.Node(v.Asked)
@@ -40,6 +41,7 @@ func (c *Cluster) take(view Cluster) {
 		isAsked := seen.ID == view.Asked
 		switch {
 		case seen.State == nil:
+			c.noteFailedCall(failedCall{from: view.Asked, to: seen.ID, why: seen.Error})
 		case own == nil && isAsked:
 			c.Nodes = append(c.Nodes, Node{ID: seen.ID, Address: seen.Address, State: seen.State})
 		case own != nil && (own.State == nil || isAsked):

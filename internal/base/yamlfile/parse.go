@@ -49,6 +49,21 @@ type Abbreviated interface{ SpellOut(file *yaml.Node) }
 // Extended is a struct whose mapping can have more keys than its fields. The caller reads their values with [Value.Load].
 type Extended interface{ MoreKeys() []string }
 
+// Advising is a struct that knows what users mean by some keys that it does not have. Advice returns what to write instead, or "". The
+// value is "" unless it is a scalar.
+type Advising interface {
+	Advice(key, value string) string
+}
+
+// adviceFor returns the remedy for an unknown key in a mapping that is read into t.
+func adviceFor(t reflect.Type, key string, value *yaml.Node) string {
+	choices := "choose from " + Join(Keys(t))
+	if a, ok := reflect.Zero(t).Interface().(Advising); ok {
+		return cmp.Or(a.Advice(key, value.Value), choices)
+	}
+	return choices
+}
+
 // Load decodes v and stores the result through the pointer "into". It reports unknown keys, repeated keys and wrong types.
 func (v Value) Load(into any) {
 	v.file.checkKeys(v.node, reflect.TypeOf(into))
@@ -90,7 +105,7 @@ func (f *file) checkKeys(n *yaml.Node, t reflect.Type) {
 		if known := slices.IndexFunc(keys, func(k key) bool { return k.name == name }); known >= 0 {
 			inner = keys[known].holds
 		} else if len(keys) > 0 {
-			f.shape = append(f.shape, problem(n.Content[i], "unknown key %q: choose from %s", name, Join(Keys(t))))
+			f.shape = append(f.shape, problem(n.Content[i], "unknown key %q: %s", name, adviceFor(t, name, n.Content[i+1])))
 		} else if t != nil && t.Kind() == reflect.Map {
 			inner = t.Elem()
 		}

@@ -182,6 +182,9 @@ func roles() []string {
 	return []string{Leader, Leaders, Follower, Followers, Minority, Majority, All, Any, Rest}
 }
 
+// IsBuiltIn reports whether a name is a role such as leader, or a node such as n1.
+func IsBuiltIn(name string) bool { return slices.Contains(roles(), name) || Number(name) > 0 }
+
 func isTarget(s string) bool {
 	return slices.Contains(roles(), s) || system.IsNodeName(s) || boundName.MatchString(s) || IsOfMessage(s) || s == Clients
 }

@@ -43,8 +43,11 @@ func (v Value) Nodes(s selector.Selector) {
 // OptionalNodes checks the names in a selector.
 func (v Value) OptionalNodes(s selector.Selector) {
 	for _, name := range s.Mentions() {
+		isUnbound := selector.IsBound(name) && !slices.Contains(v.File.Bound, name)
 		switch {
-		case selector.IsBound(name) && !slices.Contains(v.File.Bound, name):
+		case isUnbound && selector.IsBuiltIn(strings.ToLower(name)):
+			v.Unresolved("write %s in lower case: a name with a capital, such as %s, must come from the `as` of an earlier step", strings.ToLower(name), name)
+		case isUnbound:
 			v.Unresolved("no earlier step has `as: %s`: add it to the step that picks these nodes", name)
 		case v.File.Nodes > 0 && selector.Number(name) > v.File.Nodes+v.File.Spares:
 			v.Wrong("%s is not in a cluster of %s and %s", name, plural.Count(v.File.Nodes, "node"), plural.Count(v.File.Spares, "spare"))

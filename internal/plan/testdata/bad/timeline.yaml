@@ -51,7 +51,7 @@ timeline:
     as: L3 # want 51:5: timeline 35 as: await selects no nodes: remove the key `as`
   - members: {begin: true} # want 52:5: timeline 36 members: changes nothing: name nodes to add or to remove
   - members: {add: n8, remove: N1} # want 53:15: timeline 37 members add: n8 is not in a cluster of 3 nodes and 0 spares
-  # want 53:24: timeline 37 members remove: no earlier step has `as: N1`: add it to the step that picks these nodes
+  # want 53:24: timeline 37 members remove: write n1 in lower case
   - start: n4 # want 55:5: timeline 38 start: n4 is not in a cluster of 3 nodes and 0 spares
   - wipe: L9 # want 56:5: timeline 39 wipe: no earlier step has `as: L9`: add it to the step that picks these nodes
     effect: {exits: 1} # want 57:5: timeline 39 effect: wipe does not support the key effect: remove it

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -144,4 +145,20 @@ func (s *session) messageLinks(ctx context.Context, node string) ([]string, erro
 		names = append(names, p.Name)
 	}
 	return names, nil
+}
+
+// roleAdvice returns the remedy for an error about a node called leader or follower, and "" for any other error. It reads the text,
+// because the server has no error of its own for an unknown node.
+func roleAdvice(err error, args []string) string {
+	for _, role := range []string{"leader", "follower"} {
+		action := "isolate"
+		switch {
+		case strings.Contains(err.Error(), chaos.ErrPartitionNotFound.Error()) && slices.Contains(args, role):
+			action = "heal"
+		case !strings.Contains(err.Error(), fmt.Sprintf("no link has node %q", role)):
+			continue
+		}
+		return fmt.Sprintf("\nThe proxy does not know which node leads. For the cluster of harness up, use a command such as: harness node %s %s", action, role)
+	}
+	return ""
 }

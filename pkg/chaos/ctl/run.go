@@ -79,7 +79,7 @@ func Run(ctx context.Context, args []string, env Environment) int {
 		return exitDone
 	}
 	place := strings.TrimSpace("chaosproxy ctl " + name)
-	code, text := exitFailed, explain(err)
+	code, text := exitFailed, explain(err)+roleAdvice(err, args)
 	if usage, ok := errors.AsType[usageError](err); ok {
 		code, text = exitUsage, fmt.Sprintf("%s (see %s --help)", usage.text, place)
 	}

@@ -97,9 +97,12 @@ fuzz: ## fuzz every parser for FUZZTIME each (default 10s), and run the property
 	$(if $(FUZZ),,$(GO) test -vet=off -count=1 $(PROPERTIES))
 	$(if $(FUZZ),,$(GO) test -vet=off -count=1 -v -timeout 1h -run '^TestZoo$$' ./test/zoo -zoo.draw $(or $(DRAW),50))
 
+# NODES may be in the environment for make watch, which takes addresses such as n1=HOST:PORT in it.
+UP_NODES = $(if $(findstring =,$(NODES)),,$(addprefix --nodes ,$(NODES)))
+
 .PHONY: up
-up: build ## start three nodes, a proxy and a light load on the standard ports, to look at
-	$(BIN)/harness up --nodes-bin $(BIN)
+up: build ## start three nodes, a proxy and a light load on the standard ports, to look at; also with NODES=5, SET=heartbeat-interval=80ms or LAB=DIR
+	$(strip $(BIN)/harness up --nodes-bin $(BIN) $(UP_NODES) $(addprefix --set ,$(SET)) $(if $(LAB),--lab $(LAB)))
 
 .PHONY: watch
 watch: ## run Grafana and Prometheus (at LISTEN, default 127.0.0.1:9090) for scenarios, make up, raftnode --local or NODES, until Ctrl-C

@@ -59,6 +59,10 @@ func addTests(cmd *cobra.Command, v *launch.Variant) {
 	cmd.Flags().StringVar(&v.SuiteService, "suite-service", "", "service of the compose file that runs your existing tests, as with 'docker compose run': it becomes the suite")
 }
 
+func addLab(cmd *cobra.Command, dir *string) {
+	cmd.Flags().StringVar(dir, "lab", "", "folder of package raft in the code of MIT's lab, such as ~/6.5840/src/raft1")
+}
+
 func promisesHelp() string {
 	return "judge by these promises instead of the system file's: " + strings.Join(workload.Promises(), ", ")
 }

@@ -36,7 +36,7 @@ func flagGroupsOf(cmd *cobra.Command) []flagGroup {
 	case "run":
 		return everyday("seed count set")
 	case "up":
-		return everyday("publish free-ports foreground dir system")
+		return everyday("publish free-ports foreground dir system nodes set")
 	case "check":
 		return []flagGroup{
 			{everydayFlags, "model consistency-models promises json out"},

@@ -16,15 +16,16 @@ import (
 func newHuntCommand() *cobra.Command {
 	var f hunt.Command
 	cmd := &cobra.Command{
-		Use:   "hunt SYSTEM|--maelstrom PROGRAM",
+		Use:   "hunt SYSTEM|--lab DIR|--maelstrom PROGRAM",
 		Short: "Search for bugs of a system with random faults, and reduce each to a small scenario",
 		Long: "Run a system under random faults, judge each run, and shrink each failure to a small scenario file.\n" +
 			"SYSTEM is a system file, a compose file or its folder, or one that comes with the harness: " + strings.Join(launch.SystemNames(), ", ") + ".\n" +
+			"With --lab, it searches the Raft of MIT's lab, with only the faults of the course's tests.\n" +
 			"Ctrl-C keeps the results, and --dir continues the hunt.\n\n" +
 			"Exit codes: 0 pass, 1 fail, 2 unknown or interrupted, 3 usage, 4 an error of the harness itself.",
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args)+min(1, len(f.Nodes.Program))+min(1, len(f.Files)) != 1 {
-				return usage("name one system, or give --maelstrom, as in: %s hunt etcd --for 10m", shell.Program())
+			if len(args)+min(1, len(f.Nodes.Program))+min(1, len(f.Files))+min(1, len(f.Lab)) != 1 {
+				return usage("name one system, or give --lab or --maelstrom, as in: %s hunt etcd --for 10m", shell.Program())
 			}
 			return nil
 		},
@@ -51,6 +52,9 @@ func newHuntCommand() *cobra.Command {
 	addMachines(cmd, &f.Choices)
 	addVariant(cmd, &f.Variant)
 	f.Nodes.AddFlags(flags)
+	addLab(cmd, &f.Lab)
+	cmd.MarkFlagsMutuallyExclusive("lab", "program")
+	cmd.MarkFlagsMutuallyExclusive("lab", "nodes") // that flag is for Maelstrom
 	cmd.MarkFlagsMutuallyExclusive("maelstrom", "program")
 	cmd.MarkFlagsMutuallyExclusive("dir", "out")
 	cmd.RunE = command(func(cmd *cobra.Command, args []string) error {

@@ -15,7 +15,9 @@ func newNodeCommand() *cobra.Command {
 	group := &cobra.Command{
 		Use:   "node",
 		Short: "Act on a node of the cluster that up started",
-		Args:  cobra.NoArgs,
+		Long: "Act on a node of the cluster that up started.\n" +
+			"NODE is a name such as n1, or leader or follower. These two wait until a node leads.",
+		Args: cobra.NoArgs,
 		RunE: command(func(*cobra.Command, []string) error {
 			return usage("no action: use kill, restart or another that %s node --help lists, and the name of a node", shell.Program())
 		}).run,

@@ -14,7 +14,7 @@ import (
 func newUpCommand() *cobra.Command {
 	var f up.Options
 	cmd := &cobra.Command{
-		Use:   "up [SYSTEM]",
+		Use:   "up [SYSTEM|--lab DIR]",
 		Short: "Start a compose file or another system in the background, with a live page",
 		Long: "Start the nodes of a system, and return when all are ready. SYSTEM is what the command test takes; the default is raftnode.\n" +
 			"A system with built-in clients gets a light load. On the page whose address is printed, you can see and break the cluster.\n" +
@@ -23,6 +23,12 @@ func newUpCommand() *cobra.Command {
 		Args: cobra.MaximumNArgs(1), ValidArgsFunction: cobra.FixedCompletions(launch.SystemNames(), cobra.ShellCompDirectiveDefault),
 		RunE: command(func(cmd *cobra.Command, args []string) error {
 			f.Arguments = slices.Concat(shell.Flags(cmd.Flags(), "dir", "foreground"), []string{"--"}, args)
+			if f.Lab != "" && len(args) > 0 {
+				return usage("name either a system, or a lab's Raft with --lab")
+			}
+			if cmd.Flags().Changed("nodes") && f.Nodes < 1 {
+				return usage("--nodes %d: must be at least 1", f.Nodes)
+			}
 			if cmd.Flags().Changed("system") || len(args) == 0 && !cmd.Flags().Changed("file") {
 				args = append(args, f.System)
 			}
@@ -36,6 +42,11 @@ func newUpCommand() *cobra.Command {
 	cmd.Flags().BoolVar(&f.Publish, "publish", false, "open the ports that the services publish, on 127.0.0.1")
 	cmd.Flags().StringVar(&f.Dir, "dir", up.DefaultDir, "folder for state, data and logs")
 	cmd.Flags().StringVar(&f.System, "system", launch.OwnNode, "path of a system file, or one of "+strings.Join(launch.SystemNames(), ", "))
+	addLab(cmd, &f.Lab)
+	cmd.MarkFlagsMutuallyExclusive("lab", "system")
+	cmd.MarkFlagsMutuallyExclusive("lab", "file")
+	cmd.Flags().IntVar(&f.Nodes, "nodes", 0, "number of nodes (default: that of the system file)")
+	cmd.Flags().StringArrayVar(&f.Set, "set", nil, "run raftnode with this flag, as in heartbeat-interval=80ms; can be given several times")
 	cmd.Flags().StringVar(&f.Bin, "nodes-bin", "", binUsage)
 	addTokenFile(cmd, &f.TokenFile)
 	cmd.Flags().BoolVar(&f.Foreground, "foreground", false, "stay in the foreground until Ctrl-C")

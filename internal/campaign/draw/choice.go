@@ -117,7 +117,9 @@ func Asked(names []string) (asked []request.Action) {
 	return asked
 }
 
-func (d Drawer) allows(kind string) bool { return !slices.Contains(d.Without, kind) }
+func (d Drawer) allows(kind string) bool {
+	return !slices.Contains(d.Without, kind) && d.Unfair[kind] == ""
+}
 
 func (d Drawer) isAsked(a request.Action) bool { return slices.Contains(d.Asked, a) }
 

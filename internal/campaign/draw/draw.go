@@ -22,6 +22,8 @@ type Drawer struct {
 	Templates []string         // of the system's tests
 	Without   []string         // the kinds of faults and the actions that the user has left out: see [Choose]
 	Asked     []request.Action // those that the user has named: plans have them even if nothing shows that they can happen
+	// Unfair has the kinds of faults that the system does not have to survive, each with the reason.
+	Unfair map[string]string
 	// NoDisks and NoClocks say why this machine cannot fail the disks or move the clocks of the nodes; nil: it can.
 	NoDisks, NoClocks error
 	NoDrift           error // likewise, for the rates of clocks
@@ -169,6 +171,8 @@ func (d Drawer) whyNot(m move) string {
 		}
 	}
 	switch {
+	case d.Unfair[m.fault] != "":
+		return d.Unfair[m.fault]
 	case !d.allows(m.fault) || slices.Contains(m.Needs, system.SurvivesFailedSync) && !d.allows("power"): // a power loss follows failed syncs
 		return "--faults leaves out this kind, or one that it needs"
 	case len(lacks) > 0:

@@ -18,12 +18,14 @@ import (
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
 	"whitewater/internal/launch"
+	"whitewater/internal/launch/labnode"
 )
 
 // Command is one call of "harness hunt" or "harness checklist".
 type Command struct {
 	launch.Choices
 	Nodes          maelstrom.Nodes
+	Lab            string // folder with a lab's Raft, in place of a system
 	For, ShrinkFor time.Duration
 	Dir, Shard     string
 	Since          string // only of a checklist
@@ -41,6 +43,7 @@ type Command struct {
 	named    []string  // those that the user expects in a list
 	end      time.Time // of the whole command; zero: none
 	launcher *launch.Launcher
+	built    *labnode.Lab // from Lab
 }
 
 // DefaultStrategy is the usual value of --strategy.

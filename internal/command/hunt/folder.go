@@ -53,6 +53,10 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 	if m.Portable = sum; err != nil {
 		return m, nil, err
 	}
+	if f.built != nil { // its program differs with each build, and does not change during a hunt
+		m.Files = f.built.Sources
+		return m, nil, nil
+	}
 	files, err := identity.Of(text, here, func(name string) (string, error) {
 		if len(sys.Images()) > 0 && !slices.Contains(slices.Concat(sys.Programs(), sys.Client.Command), name) {
 			return "", errors.New("the id of its image covers it")

@@ -22,11 +22,14 @@ import (
 	"whitewater/internal/system"
 )
 
-// Run hunts in the system that "args" or --maelstrom name.
+// Run hunts in the system that "args", --lab or --maelstrom name.
 func (f *Command) Run(ctx context.Context, args []string) (verdict check.Verdict, err error) {
 	o, err := f.options()
 	if err != nil {
 		return "", err
+	}
+	if f.Lab != "" {
+		return f.huntInLab(ctx, o)
 	}
 	if f.Nodes.Program != "" {
 		err = f.Nodes.WithProxy(ctx, f.Workload, f.Args, func(sys *system.System, flags string) (err error) {
@@ -58,6 +61,7 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 	}
 	o.Drawer = draw.Drawer{
 		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Drawer.Without, Asked: o.Drawer.Asked,
+		Unfair:  o.Drawer.Unfair,
 		NoDisks: doctor.ProbeDisk(), NoClocks: f.launcher.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.launcher.System),
 	}
 	if why := o.Drawer.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {

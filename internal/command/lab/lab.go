@@ -24,8 +24,8 @@ type Lab struct {
 	Incomplete bool // a scenario is skipped although it is a test of the lab's year
 }
 
-// With compiles the Raft in the folder "source" into a program, which exists while it calls "use". No names mean all tests of the lab.
-func With(ctx context.Context, source string, names []string, out io.Writer, use func(Lab) error) (err error) {
+// WithBuilt compiles the Raft in the folder "source" into a program, which exists while it calls "use".
+func WithBuilt(ctx context.Context, source string, use func(*labnode.Lab) error) (err error) {
 	dir, err := os.MkdirTemp("", "harness-lab-")
 	if err != nil {
 		return err
@@ -35,18 +35,38 @@ func With(ctx context.Context, source string, names []string, out io.Writer, use
 	if err != nil {
 		return shell.Usage("--lab %s: %w", source, err)
 	}
+	return use(built)
+}
+
+// With is like [WithBuilt], and also chooses scenarios. No names mean all tests of the lab.
+func With(ctx context.Context, source string, names []string, out io.Writer, use func(Lab) error) error {
 	if len(names) == 0 {
 		names = labnode.Parts()
 	}
-	all, err := launch.Choose(names)
+	return WithBuilt(ctx, source, func(built *labnode.Lab) error {
+		all, err := launch.Choose(names)
+		if err != nil {
+			return err
+		}
+		runnable, incomplete, err := runnableWithLab(out, built, all, names)
+		if err != nil {
+			return err
+		}
+		return use(Lab{built.System, runnable, len(all) - len(runnable), incomplete})
+	})
+}
+
+// Spelled returns the words that name the lab in a command.
+func Spelled(source string) string { return "--lab " + shell.Quote(source) }
+
+// Scenarios returns the lab's tests and some further scenarios, without those that look for a name that was not recognised in the lab.
+func Scenarios(built *labnode.Lab, further []launch.Scenario) ([]launch.Scenario, error) {
+	tests, err := launch.Choose(labnode.Parts())
 	if err != nil {
-		return err
+		return nil, err
 	}
-	runnable, incomplete, err := runnableWithLab(out, built, all, names)
-	if err != nil {
-		return err
-	}
-	return use(Lab{built.System, runnable, len(all) - len(runnable), incomplete})
+	lacksName := func(s launch.Scenario) bool { return built.MissingName(s.Plan) != "" }
+	return slices.DeleteFunc(append(tests, further...), lacksName), nil
 }
 
 // noSnapshots is why the labs before 2021 cannot run part 2D.

@@ -40,7 +40,7 @@ func (v *server) startConsole(standing *runner.Standing, m *metrics) (*console.C
 	if f.FreePorts {
 		proxyCommand += " --host " + c.ProxyURL()
 	}
-	offered, err := offer(s)
+	offered, err := offer(s, f.built)
 	if err != nil {
 		return nil, "", err
 	}

@@ -1,6 +1,7 @@
 package up
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ func (v *server) describe(s State, page string) string {
 	var b strings.Builder
 	sys, dir := v.suite.System, v.Options.Dir
 	if sys.Machines {
-		b.WriteString(waysInside(sys, system.NodeNames(sys, sys.Nodes), dir, v.Ports))
+		b.WriteString(waysInside(sys, system.NodeNames(sys, cmp.Or(v.Options.Nodes, sys.Nodes)), dir, v.Ports))
 	} else {
 		for _, n := range s.Nodes {
 			fmt.Fprintf(&b, "%s     %s\n", n.ID, n.URL)

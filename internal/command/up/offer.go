@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
+	"whitewater/internal/command/lab"
 	"whitewater/internal/launch"
+	"whitewater/internal/launch/labnode"
 	"whitewater/internal/plan"
 	"whitewater/internal/report/console"
 	"whitewater/internal/report/terminal"
@@ -20,14 +22,19 @@ import (
 const watchPause = 1500 * time.Millisecond
 
 // offer returns the scenarios that the console can run with this system. Scenarios with a planted bug need a separate program, and are left
-// out if that program is missing.
-func offer(s *launch.Launcher) (console.Scenarios, error) {
+// out if that program is missing. "built" is nil unless the system is a lab's Raft.
+func offer(s *launch.Launcher, built *labnode.Lab) (console.Scenarios, error) {
 	if s.System.Machines { // the console cannot see into the namespaces of another run
 		return console.Scenarios{}, nil
 	}
 	all, err := launch.Choose(nil)
 	if err != nil {
 		return console.Scenarios{}, err
+	}
+	if built != nil {
+		if all, err = lab.Scenarios(built, all); err != nil {
+			return console.Scenarios{}, err
+		}
 	}
 	verb, name, _ := strings.Cut(s.Command, " ")
 	offered := console.Scenarios{Command: strings.TrimSpace(fmt.Sprintf("%s %s --step-pause %v %s", shell.Program(), verb, s.StepPause, name))}

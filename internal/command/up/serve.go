@@ -19,7 +19,6 @@ import (
 	"whitewater/internal/cluster/publish"
 	"whitewater/internal/command/logs"
 	"whitewater/internal/launch"
-	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/system"
@@ -42,6 +41,7 @@ type server struct {
 	Ports   []publish.Port
 
 	suite       *launch.Launcher
+	size        int      // the number of nodes, with the spares
 	web, socket *os.File // listen for the console, and for package attach
 	out         io.Writer
 }
@@ -58,7 +58,11 @@ func serve(ctx context.Context, f Options, s *launch.Launcher, out io.Writer) (e
 	if errors.Is(syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB), syscall.EWOULDBLOCK) { // it has no state file yet
 		return shell.Usage("a cluster is still starting in %s: wait for it, or give another --dir", f.Dir)
 	}
-	v := &server{Options: f, suite: s, out: out}
+	p, err := f.plan(s.System)
+	if err != nil {
+		return err
+	}
+	v := &server{Options: f, suite: s, size: p.Cluster.Nodes + p.Cluster.Spares, out: out}
 	if v.State, err = ownState(); err != nil {
 		return err
 	}
@@ -77,7 +81,7 @@ func serve(ctx context.Context, f Options, s *launch.Launcher, out io.Writer) (e
 	defer func() { err = errors.Join(err, ports.Close(), removeState(f.Dir)) }()
 	v.Ports, v.State.Grace = ports.Ports, longestGrace(s.System)
 	dir := clusterDir(f.Dir)
-	if err := errors.Join(ids.RemoveAll(dir), os.Mkdir(dir, 0o755), runfolder.HideFromGit(dir), rosterOf(s.System, v.size(), dir).write(f.Dir)); err != nil {
+	if err := errors.Join(ids.RemoveAll(dir), os.Mkdir(dir, 0o755), runfolder.HideFromGit(dir), rosterOf(s.System, v.size, dir).write(f.Dir)); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, logs.Hide(dir, s.System.Secrets)) }()
@@ -86,9 +90,6 @@ func serve(ctx context.Context, f Options, s *launch.Launcher, out io.Writer) (e
 	}
 	return v.run(ctx)
 }
-
-// size returns the number of nodes, with the spares.
-func (v *server) size() int { return v.suite.System.Nodes + v.suite.System.Up.Spares }
 
 func listenForConsole(anyPort bool) (socket *os.File, url string, err error) {
 	address := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: upPort}
@@ -111,7 +112,10 @@ func (v *server) run(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, stopMetrics()) }()
-	p := &plan.Plan{Cluster: plan.ClusterSpec{Spares: s.System.Up.Spares}, Load: plan.LoadSpec{Clients: upClients, Rate: upRate}}
+	p, err := f.plan(s.System)
+	if err != nil {
+		return err
+	}
 	logger := slog.New(slog.NewTextHandler(secret.New(s.System.Secrets).Writer(os.Stderr), nil))
 	standing, err := runner.Stand(ctx, p, s.Options(runner.Options{Dir: clusterDir(f.Dir), Seed: s.Seed}), logger, func(o *cluster.Options) {
 		if o.ClusterID, o.Disks = upCluster, f.Disks; !f.FreePorts {
@@ -120,6 +124,8 @@ func (v *server) run(ctx context.Context) (err error) {
 	})
 	if err != nil && s.System.Machines {
 		return shell.Usage("%w\n%s shows what the services printed; %s test --hold keeps them running", err, withDir("logs", f.Dir), shell.Program())
+	} else if _, isRefused := errors.AsType[*cluster.SettingsError](err); isRefused && len(f.Set) > 0 {
+		return portTaken(shell.Usage("%w", err))
 	} else if err != nil {
 		return portTaken(err)
 	}

@@ -48,7 +48,7 @@ func (v *server) runInSite(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	stop, err := process.Request(ctx, order{Server: v, Nodes: v.size(), Seed: v.suite.Seed, Programs: v.suite.Programs, Typed: os.Args[0]})
+	stop, err := process.Request(ctx, order{Server: v, Nodes: v.size, Seed: v.suite.Seed, Programs: v.suite.Programs, Typed: os.Args[0]})
 	defer stop()
 	var r reply
 	for err == nil && process.Receive(&r) == nil {

@@ -16,7 +16,9 @@ import (
 
 	"whitewater/internal/base/secret"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/command/lab"
 	"whitewater/internal/launch"
+	"whitewater/internal/launch/labnode"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/runner"
 	"whitewater/internal/system"
@@ -28,7 +30,10 @@ type Options struct {
 	Arguments  []string // of the command line, for the detached child
 	Dir        string
 	Bin        string
-	System     string // name of the system, or path of its system file
+	System     string   // name of the system, or path of its system file
+	Lab        string   // folder with a lab's Raft, in place of System
+	Nodes      int      // 0: as many as the system file says
+	Set        []string // flags of the nodes, as in heartbeat-interval=80ms
 	TokenFile  string
 	Foreground bool
 	FreePorts  bool
@@ -36,6 +41,8 @@ type Options struct {
 	Disks      bool
 	Tour       bool // the page explains Raft
 	ReadyFD    int  // descriptor on which the detached child reports the result of its start
+
+	built *labnode.Lab // from Lab
 }
 
 // DefaultDir is the usual folder of a cluster.
@@ -59,14 +66,32 @@ func Up(ctx context.Context, f Options, out io.Writer) (err error) {
 		}()
 		out = parent
 	}
-	if !f.Foreground && len(f.EnvFiles) > 0 { // only the child reads them, because they may be pipes
+	if f.Tour && f.Lab != "" {
+		return shell.Usage("--tour works only with %s: remove --tour or --lab", launch.OwnNode)
+	}
+	onlyChildReads := len(f.EnvFiles) > 0 || f.Lab != "" // the files may be pipes, and a lab is compiled once
+	if !f.Foreground && onlyChildReads {
 		if f.Dir, err = claim(f.Dir); err != nil {
 			return err
 		}
 		return detach(ctx, f, out)
 	}
+	if f.Lab != "" {
+		return lab.WithBuilt(ctx, f.Lab, func(built *labnode.Lab) error {
+			f.built = built
+			return f.start(ctx, built.System, out)
+		})
+	}
 	sys, err := f.FindSystem(f.System)
 	if err != nil {
+		return err
+	}
+	return f.start(ctx, sys, out)
+}
+
+// start is [Up] for a system that has been read.
+func (f Options) start(ctx context.Context, sys *system.System, out io.Writer) (err error) {
+	if _, err := f.plan(sys); err != nil {
 		return err
 	}
 	if f.Tour && !sys.Has(system.EventLog) {
@@ -89,7 +114,10 @@ func Up(ctx context.Context, f Options, out io.Writer) (err error) {
 // choices gives the nodes machines only if they need them or publish ports. Behind the proxy, the user can call all their ports.
 func (f Options) choices(sys *system.System) launch.Choices {
 	c := launch.Choices{Variant: f.Variant, Command: "run", Bin: f.Bin, TokenFile: f.TokenFile, StepPause: watchPause, Standing: true}
-	if f.System != launch.OwnNode {
+	if f.Lab != "" {
+		c.Command = "test " + lab.Spelled(f.Lab)
+		c.Notes = labnode.Notes()
+	} else if f.System != launch.OwnNode {
 		c.Command = "test " + f.Spelled(f.System)
 	}
 	if sys.NeedsMachines() == "" && !f.Publish {

@@ -18,6 +18,8 @@ var systemFile []byte
 // Lab is a compiled lab.
 type Lab struct {
 	System *system.System // it supports snapshots only if the lab has those of 2021 and later
+	// Sources has a digest of each file that was compiled, by its package and name.
+	Sources map[string]string
 
 	missing []need
 }
@@ -43,7 +45,11 @@ func Build(ctx context.Context, path, out string) (*Lab, error) {
 	if !slices.ContainsFunc(r.calls, carriesEntries) {
 		s.Heartbeat = system.Heartbeat{}
 	}
-	return &Lab{System: s, missing: r.missing()}, nil
+	sources, err := l.digests()
+	if err != nil {
+		return nil, err
+	}
+	return &Lab{System: s, Sources: sources, missing: r.missing()}, nil
 }
 
 // System is like [Build], but returns only the system.

@@ -128,6 +128,11 @@ func readAction(body io.Reader) (a Action, err error) {
 func (c *Console) act(ctx context.Context, a Action) (Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, actionTime)
 	defer cancel()
+	node, err := c.nodeCalled(ctx, a) // it may wait for a leader, so other actions go first
+	if err != nil {
+		return Result{}, err
+	}
+	a.Node = node
 	c.acting.Lock()
 	defer c.acting.Unlock()
 	if c.closed {

@@ -57,7 +57,7 @@ func TestConsole(t *testing.T) {
 		return result
 	}
 
-	act(console.Action{Do: console.Kill, Node: first})
+	act(console.Action{Do: console.Kill, Node: "leader"})
 	s := c.Await(t, "a new leader", func(s console.State) bool {
 		// On a busy machine, the others can elect a leader before the killed process is gone. Until then it only does not answer.
 		return s.Tone == console.Degraded && roleOf(s, first) == console.Down && leads(s)

@@ -159,7 +159,7 @@ func (s *State) linkProblems() []Problem {
 	var all []Problem
 	isolated := map[string]bool{}
 	for _, n := range s.Nodes {
-		if len(s.Nodes) > 2 && !slices.ContainsFunc(s.Nodes, func(o Node) bool { return o.ID != n.ID && (!s.cut(n.ID, o.ID) || !s.cut(o.ID, n.ID)) }) {
+		if s.isIsolated(n.ID) {
 			isolated[n.ID] = true
 			all = append(all, Problem{n.ID + " is isolated: no message reaches it, and none leaves it.", &Action{Do: Heal, Node: n.ID}})
 		}

@@ -39,6 +39,8 @@ type observer struct {
 	churn   *churn.Watcher
 	exited  int64 // time of the last unexpected node exit that was added to history; used only by look()
 
+	heartbeats heartbeatRates
+
 	stop    context.CancelFunc
 	stopped sync.WaitGroup // the goroutine of observe
 }
@@ -50,7 +52,7 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 	}
 	o := &observer{
 		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{TLSClientConfig: c.Caller.TLS.Clone()}}, readers: readers,
-		history: history{nodes: map[string]Node{}}, hide: secret.New(s.Secrets).Hide,
+		history: history{nodes: map[string]Node{}}, hide: secret.New(s.Secrets).Hide, heartbeats: heartbeatRates{recent: map[string][]heartbeatCount{}},
 	}
 	o.churn, err = churn.Watch(o.metricPages, c.Caller.TLS)
 	return o, err
@@ -163,6 +165,9 @@ func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 			read = o.inspect
 		}
 		_ = read(ctx, &n) // after an error, the role stays Silent
+		if o.can.inspector == nil && e.Metrics != "" && n.answers() {
+			o.readMetrics(ctx, &n, e.Metrics)
+		}
 	}
 	switch o.cluster.State(e.ID) { // the state may have changed during the request
 	case cluster.Paused:

@@ -12,9 +12,9 @@ import (
 // barredByCall is the condition of a bar for which none of the node's own addresses is to blame.
 const barredByCall = "called"
 
-// bar keeps a node that may have lost its disk from starting again. Unless the loss is certain, that lasts only while --peers has an
-// address at which the node has found the other cluster. If only that cluster has called, the mistake may be in its settings. Then the
-// next run waits whether it calls again.
+// bar keeps a node that may have lost its disk from starting again. Unless the loss is certain, that lasts only until --peers has another
+// address for each name at which the node has found the other cluster. If only that cluster has called, the mistake may be in its settings.
+// Then the next run waits whether it calls again.
 func (n *node) bar(err error) error {
 	other, ok := errors.AsType[*protocol.OtherDirectoryError](err)
 	if !ok || other.IsCertain {
@@ -32,19 +32,27 @@ func (n *node) checkBar() error {
 	if n.recovered.Barred {
 		return fmt.Errorf("%w: %s", found, n.config.lostDiskAdvice())
 	}
-	if len(n.recovered.BarredWith) == 0 {
-		return nil
-	}
-	var remaining []string
-	for _, p := range n.config.peers {
-		if slices.Contains(n.recovered.BarredWith, p.flagValue()) {
-			remaining = append(remaining, p.flagValue())
-		}
-	}
+	remaining := slices.DeleteFunc(slices.Clone(n.recovered.BarredWith), func(item string) bool {
+		return item == barredByCall || n.config.corrects(item)
+	})
 	if len(remaining) > 0 {
 		return n.config.withBothCauses(found, remaining)
 	}
+	return nil
+}
+
+// liftBar removes a bar that checkBar has let pass.
+func (n *node) liftBar() error {
+	if len(n.recovered.BarredWith) == 0 {
+		return nil
+	}
 	return n.log.Unbar()
+}
+
+// corrects reports whether --peers has another address for the name in one of its earlier items. Leaving the name out corrects nothing.
+func (c *config) corrects(item string) bool {
+	name, _, _ := strings.Cut(item, "=")
+	return slices.ContainsFunc(c.peers, func(p peer) bool { return string(p.id) == name && p.flagValue() != item })
 }
 
 // flagValue returns the peer as --peers has it.
@@ -76,7 +84,7 @@ func (c *config) explainOtherDirectory(err error) error {
 func (c *config) withBothCauses(err error, called []string) error {
 	mistyped := "an unrelated cluster with the same names has this node's address by mistake: correct its --peers"
 	if len(called) > 0 {
-		mistyped = strings.Join(called, ",") + " in --peers leads to an unrelated cluster with the same names: correct that"
+		mistyped = strings.Join(called, ",") + " in --peers leads to an unrelated cluster with the same names: put the right address there"
 	}
 	return fmt.Errorf("%w. Either %s, and start this node again. Or this node has lost its data: %s", err, mistyped, c.lostDiskAdvice())
 }

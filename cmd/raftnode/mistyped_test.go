@@ -55,6 +55,8 @@ func TestMistypedAddress_CorrectingItLiftsTheBar(t *testing.T) {
 	}
 	theirs.kill("n3")
 	wantStop("n1", ours.launch("n1", "--peers", ours.peers()))
+	delete(ours.relays, "n3") // leaving the name out is no correction
+	wantStop("n1", ours.launch("n1", "--peers", ours.peers()))
 
 	ours.relays["n3"] = newRelay(t)
 	ours.start("n1")

@@ -87,7 +87,10 @@ func (n *node) openStorage() error {
 	if err := n.checkBar(); err != nil {
 		return err
 	}
-	return n.config.checkVoters(recovered)
+	if err := n.config.checkVoters(recovered); err != nil {
+		return err
+	}
+	return n.liftBar()
 }
 
 // recoveredLine describes the state that a node starts with.

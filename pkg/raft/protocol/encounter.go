@@ -39,7 +39,7 @@ const (
 	apart      relation = iota // refuse the peer, and go on
 	unrelated                  // the same, and name its address
 	exclusive                  // it has other members: found no cluster beside it
-	undecided                  // it may be unrelated: wait for evidence, and found no cluster meanwhile
+	undecided                  // it may be unrelated: wait for evidence, and neither found a cluster nor commit meanwhile
 	maybeLost                  // it is probably this node's own cluster, from before its disk was lost: stop
 	surelyLost                 // it certainly is: stop for good
 )
@@ -205,6 +205,13 @@ func (n *Node) awaitsEvidence() bool {
 		}
 	}
 	return false
+}
+
+// resumeCommits commits what has waited for evidence. A leader without followers gets no reply that would do so.
+func (n *Node) resumeCommits() {
+	if n.role == Leader && len(n.encounters) > 0 {
+		n.advanceCommit()
+	}
 }
 
 func (n *Node) isUnrelated(peer NodeID) bool {

@@ -64,6 +64,25 @@ func TestEncounter_AnUnrelatedClusterStaysKnownWhenItsNodesStop(t *testing.T) {
 	}
 }
 
+func TestEncounter_ALeaderCommitsNothingWhileItWaitsForEvidence(t *testing.T) {
+	n := newTestNode(t, "n1", 1, func(o *Options) { o.Identity.Directory = "n1/b" })
+	sent(n, n.Tick(n.Deadline()))
+	peer := nodeWith(t, survivor)
+	deliver(peer, n, RequestVoteRequest{Term: 9, CandidateID: "n3", ToDirectory: "n1/a", Lineage: peer.lineageText()})
+	write, out, err := n.Propose(n.now, []byte("write"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sent(n, out)
+	if n.commitIndex >= write.Index {
+		t.Error("the write is committed, although the peer may be a survivor")
+	}
+	n.Tick(n.now.Add((lapseTimeouts + 1) * n.opts.ElectionTimeout))
+	if n.commitIndex < write.Index {
+		t.Error("the write still waits, although the peer is gone")
+	}
+}
+
 func TestFounding_ANodeThatIsGoneBlocksNoFounder(t *testing.T) {
 	n, requests := campaigning(t)
 	n.RefusedByOtherCluster(n.now, "n1", requests["n1"])

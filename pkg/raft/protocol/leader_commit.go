@@ -4,6 +4,9 @@ import "cmp"
 
 // advanceCommit commits what a majority has on disk (§5.3, §5.4.2).
 func (n *Node) advanceCommit() {
+	if n.awaitsEvidence() { // if disks were lost, this cluster is about to stop, and its writes will be thrown away
+		return
+	}
 	index := reachedBy(n.quorum, func(id NodeID) Index {
 		if id == n.opts.ID {
 			return n.disk.durable

@@ -133,6 +133,7 @@ func (n *Node) Tick(now time.Time) Output {
 		n.checkQuorum()
 		n.checkDisk()
 		n.recheckSpace()
+		n.resumeCommits()
 	case n.campaign.waiting:
 		n.decideCampaign()
 	default:

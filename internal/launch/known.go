@@ -52,10 +52,10 @@ func (s *Launcher) acceptKnown(p *plan.Plan, r *runfolder.Result, undone func(*p
 	}
 	var warnings []runfolder.Warning
 	for _, text := range s.Accepted.Cautions(seen) {
-		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: text})
+		warnings = append(warnings, runfolder.Warning{Check: runfolder.KnownWarning, Text: text})
 	}
 	for _, e := range matched {
-		warnings = append(warnings, runfolder.Warning{Check: excuseKnown, Text: e.String()})
+		warnings = append(warnings, runfolder.Warning{Check: runfolder.KnownWarning, Text: e.String()})
 	}
 	if err := undone(p, r.Folder); err != nil {
 		r.Findings = append(r.Findings, check.Finding{Check: plan.FindTimeline, Verdict: check.Unknown, Summary: "after a known finding, " + err.Error()})

@@ -1,5 +1,8 @@
 package runfolder
 
+// KnownWarning is the Check of a warning about an accepted finding.
+const KnownWarning = "known"
+
 // Warning is something that breaks no promise, but deserves a look. It never changes a verdict.
 type Warning struct {
 	Check string `json:"check"`          // the check that has seen it

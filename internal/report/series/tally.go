@@ -53,7 +53,7 @@ type Row struct {
 	started  time.Time
 }
 
-// warning stands for the warnings of one check.
+// warning stands for the warnings with one subject.
 type warning struct {
 	first runfolder.Warning
 	seed  uint64 // of the run with the first
@@ -91,17 +91,26 @@ func (r *Row) Add(result runfolder.Result) (isNewKind bool) {
 func (r *Row) addWarnings(result runfolder.Result) {
 	counted := map[string]bool{}
 	for _, w := range result.Warnings {
-		if counted[w.Check] {
+		subject := subjectOf(w)
+		if counted[subject] {
 			continue
 		}
-		counted[w.Check] = true
-		i := slices.IndexFunc(r.warnings, func(old warning) bool { return old.first.Check == w.Check })
+		counted[subject] = true
+		i := slices.IndexFunc(r.warnings, func(old warning) bool { return subjectOf(old.first) == subject })
 		if i < 0 {
 			r.warnings = append(r.warnings, warning{first: w, seed: result.Seed, runs: 1})
 		} else {
 			r.warnings[i].runs++
 		}
 	}
+}
+
+// subjectOf returns what warnings must share to be counted together. Each accepted finding has its own count.
+func subjectOf(w runfolder.Warning) string {
+	if w.Check == runfolder.KnownWarning {
+		return w.Text
+	}
+	return w.Check
 }
 
 // Result sums up the row as one result, with a finding for each kind.

@@ -39,8 +39,6 @@ type observer struct {
 	churn   *churn.Watcher
 	exited  int64 // time of the last unexpected node exit that was added to history; used only by look()
 
-	heartbeats heartbeatRates
-
 	stop    context.CancelFunc
 	stopped sync.WaitGroup // the goroutine of observe
 }
@@ -52,7 +50,7 @@ func newObserver(s *system.System, c *cluster.Cluster, proxy *chaos.Client) (*ob
 	}
 	o := &observer{
 		system: s, cluster: c, proxy: proxy, can: abilitiesOf(s, c), client: &http.Client{Transport: &http.Transport{TLSClientConfig: c.Caller.TLS.Clone()}}, readers: readers,
-		history: history{nodes: map[string]Node{}}, hide: secret.New(s.Secrets).Hide, heartbeats: heartbeatRates{recent: map[string][]heartbeatCount{}},
+		history: history{nodes: map[string]Node{}}, hide: secret.New(s.Secrets).Hide,
 	}
 	o.churn, err = churn.Watch(o.metricPages, c.Caller.TLS)
 	return o, err
@@ -165,8 +163,8 @@ func (o *observer) ask(ctx context.Context, e cluster.Endpoint) Node {
 			read = o.inspect
 		}
 		_ = read(ctx, &n) // after an error, the role stays Silent
-		if o.can.inspector == nil && e.Metrics != "" && n.answers() {
-			o.readMetrics(ctx, &n, e.Metrics)
+		if o.can.details != nil && n.answers() {
+			o.addDetails(ctx, &n)
 		}
 	}
 	switch o.cluster.State(e.ID) { // the state may have changed during the request
@@ -187,6 +185,16 @@ func (o *observer) inspect(ctx context.Context, n *Node) error {
 	n.Role, n.Term, n.Leader, n.Last, n.Commit, n.Applied, n.Members = roleOf(s.Role), s.Term, s.Leader, s.Last, s.Commit, s.Applied, s.Members
 	n.Heartbeats = s.Heartbeats
 	return nil
+}
+
+// addDetails adds to n what its status pages cannot say. Those pages alone decide whether the node answers.
+func (o *observer) addDetails(ctx context.Context, n *Node) {
+	s, err := o.can.details.Inspect(ctx, o.client, n.URL)
+	if err != nil || s.Role == "" {
+		return
+	}
+	n.Role, n.Term, n.Leader = roleOf(s.Role), s.Term, s.Leader
+	n.Commit, n.Applied, n.Heartbeats = s.Commit, s.Applied, s.Heartbeats
 }
 
 // spare returns the first node that can be added and is not in s, because it was removed or has never run; "" if there is none.

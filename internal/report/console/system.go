@@ -18,6 +18,7 @@ import (
 // abilities lists the status fields and the actions that a system supports.
 type abilities struct {
 	inspector registry.Inspector // nil: the state of a node comes from the system file
+	details   registry.Inspector // for nodes that know their role and heartbeats, but not their log, as those of a lab; else nil
 	faults    []Offer            // State.Faults
 	facts     []string           // State.Facts
 	hidden    string             // State.Hidden
@@ -43,6 +44,8 @@ func abilitiesOf(s *system.System, c *cluster.Cluster) abilities {
 	}
 	if s.Has(system.EventLog) { // without Raft's events, a program may have only the part of a driver's API that clients use
 		a.inspector = builtin.InspectorOf(s.Client)
+	} else if s.LogsRoles() {
+		a.details = builtin.InspectorOf(s.Client)
 	}
 	if a.inspector != nil {
 		a.facts = []string{"leader", "term", "committed", "applied"}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"whitewater/internal/driver"
+	"whitewater/internal/driver/raftnode"
 	"whitewater/internal/evidence/observe"
 )
 
@@ -35,6 +37,28 @@ func TestReadPages(t *testing.T) {
 		if err := o.readPages(t.Context(), &got); err != nil {
 			t.Fatal(err)
 		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Error(diff)
+		}
+	}
+}
+
+func TestAddDetails_TakesALabsStatusIfThereIsOne(t *testing.T) {
+	pages := http.NewServeMux()
+	pages.HandleFunc("/lab/v1/status", func(w http.ResponseWriter, _ *http.Request) {
+		const status = `{"role": "follower", "term": 4, "leader": "n2", "commit_index": 18, "applied_index": 18,
+			"heartbeats": {"last_second": 7, "peak": 9}}`
+		_, _ = io.WriteString(w, status) // the client reports an error
+	})
+	server := httptest.NewServer(pages)
+	t.Cleanup(server.Close)
+	o := &observer{can: abilities{details: raftnode.RaftNode{}}, client: server.Client()}
+	for _, want := range []Node{
+		{URL: server.URL + "/lab", Role: Follower, Term: 4, Commit: 18, Applied: 18, Leader: "n2", Heartbeats: driver.Heartbeats{LastSecond: 7, Peak: 9}},
+		{URL: server.URL + "/other", Role: Leader, Term: 3, Commit: 17},
+	} {
+		got := Node{URL: want.URL, Role: Leader, Term: 3, Commit: 17}
+		o.addDetails(t.Context(), &got)
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Error(diff)
 		}

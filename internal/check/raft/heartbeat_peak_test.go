@@ -52,3 +52,22 @@ func TestHeartbeatRate_ProxyJudgesALab(t *testing.T) {
 		}
 	}
 }
+
+func TestHeartbeatRate_ObservedLabGetsTheProxysAllowance(t *testing.T) {
+	for perSecond, want := range map[float64]check.Verdict{10: check.Pass, 20: check.Fail} {
+		var samples []observe.Sample
+		for i := range 5 {
+			seconds := float64(i + 1)
+			samples = append(samples, observe.Sample{Node: "n1", Mono: int64(i+1) * second, Series: map[string]float64{
+				monotonicSeconds:               seconds,
+				heartbeatsSent + `{peer="n2"}`: perSecond*seconds + 1,
+				heartbeatsMax + `{peer="n2"}`:  perSecond + 1,
+			}})
+		}
+		run := &check.Run{OnlyMetrics: true, Nodes: []string{"n1"}, Samples: map[string][]observe.Sample{"n1": samples}}
+		f := judgeOf(t, "heartbeat-rate")(t.Context(), run)
+		if f.Verdict != want || (want == check.Pass && len(f.Notes) != 1) {
+			t.Errorf("%v a second: %+v", perSecond, f)
+		}
+	}
+}

@@ -28,7 +28,7 @@ const heartbeatsSent = "raft_heartbeats_sent_total"
 //
 // The check needs only samples. For a system without these metrics, the proxy counts (heartbeatsOnWire). It also does for a
 // Raft that is wrapped in a node, as that of a lab is. The wrapper sees a heartbeat only when its goroutine runs, so a busy machine can
-// move an eleventh one into a second.
+// move an eleventh one into a second. Without a proxy, as in harness observe, its counter gets the same allowance as the proxy's.
 func heartbeatRate(_ context.Context, r *check.Result) string {
 	peak := HeartbeatPeak(r.Run.Samples)
 	hasEventLog := r.Run.Missing&check.EventLog == 0
@@ -36,7 +36,7 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 	if !hasEventLog && (peak == 0 || isWrapped) {
 		return heartbeatsOnWire(r, peak)
 	}
-	fastest := 0.0
+	fastest, hasFailed := 0.0, false
 	for _, node := range r.Run.Nodes {
 		counters := 0
 		noteSamples(r, node, r.Run.Samples[node])
@@ -44,13 +44,20 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 			for _, key := range heartbeatCounters(samples) {
 				counters++
 				fastest = max(fastest, rate.PerSecond(readingsOf(samples, key)))
-				judgeHeartbeats(r, node, samples, key)
+				if judgeHeartbeats(r, node, samples, key) {
+					hasFailed = true
+				}
 			}
 		}
 		if counters == 0 && hasPeers(r.Run, node) {
 			r.NotObserved("%s of %s", heartbeatsSent, node)
 		}
 		r.Judged += counters
+	}
+	if peak > HeartbeatLimit && !hasFailed {
+		remarkOnPeak(r, peak)
+		measureMeanRate(r, fastest)
+		return "no node sent a peer more than ten heartbeats a second, on " + plural.Count(r.Judged, "link")
 	}
 	if peak == 0 {
 		measureMeanRate(r, fastest)
@@ -61,17 +68,34 @@ func heartbeatRate(_ context.Context, r *check.Result) string {
 }
 
 // judgeHeartbeats judges what one process has sent to one peer. key is that of the counter.
-func judgeHeartbeats(r *check.Result, node string, samples []observe.Sample, key string) {
+func judgeHeartbeats(r *check.Result, node string, samples []observe.Sample, key string) (hasFailed bool) {
 	peer, _ := observe.Label(key, "peer")
 	peakKey := heartbeatsMax + strings.TrimPrefix(key, heartbeatsSent)
-	if peak, mono, found := peakAboveLimit(samples, peakKey); found {
+	late := time.Duration(0)
+	if r.Run.OnlyMetrics && !seesLog(samples) {
+		late = bunching
+	} else if peak, mono, found := peakAboveLimit(samples, peakKey); found {
 		r.Fail(mono, node, "%s sent %.0f heartbeats to %s within one second, but at most ten are allowed", node, peak, peer)
-		return
+		return true
 	}
-	if a, b, found := aboveLimit(samples, key, 0); found {
+	a, b, found := aboveLimit(samples, key, late)
+	if found {
 		r.Fail(b.Mono, node, "%s sent %.0f heartbeats to %s within %.3f s, but at most ten in any second are allowed (%s rose from %.0f at %.3f s to %.0f at %.3f s of its process)",
 			node, b.Value-a.Value, peer, b.Seconds-a.Seconds, key, a.Value, a.Seconds, b.Value, b.Seconds)
 	}
+	return found
+}
+
+// seesLog reports whether a process knows its log. A node that wraps a lab's Raft does not.
+func seesLog(samples []observe.Sample) bool {
+	return slices.ContainsFunc(samples, func(s observe.Sample) bool {
+		_, has := s.Series["raft_last_log_index"]
+		return has
+	})
+}
+
+func remarkOnPeak(r *check.Result, peak int) {
+	r.Remark("a node sent %d heartbeats to a peer in its busiest second, but kept the limit of ten a second over longer times", peak)
 }
 
 func measurePeak(r *check.Result, peak int) {
@@ -180,7 +204,7 @@ func heartbeatsOnWire(r *check.Result, peak int) string {
 		}
 	}
 	if peak > HeartbeatLimit && !hasFailed {
-		r.Remark("a node sent %d heartbeats to a peer in its busiest second, but kept the limit of ten a second over longer times", peak)
+		remarkOnPeak(r, peak)
 	}
 	if 0 < peak && peak <= HeartbeatLimit {
 		measurePeak(r, peak)

@@ -113,7 +113,7 @@ func (c *Cluster) problems(n Node, due protocol.Index) []string {
 		return []string{fmt.Sprintf("%s has lost its data directory, and cannot take part with a new one: %s.", n.ID, protocol.WipedAdvice)}
 	}
 	if n.State == nil {
-		return []string{fmt.Sprintf("%s does not answer: %s.", n.ID, n.Error)}
+		return []string{fmt.Sprintf("%s does not answer: %s.", n.ID, cmp.Or(n.Error, "it is down, or its address was not given"))}
 	}
 	if c.Quorum && n.Suffrage == "" { // no leader owes it anything
 		return []string{fmt.Sprintf("%s is not a member: stop it, or add it with raftnode members --add.", n.ID)}

@@ -40,6 +40,7 @@ func (c *Cluster) take(view Cluster) {
 		own := c.Node(seen.ID)
 		isAsked := seen.ID == view.Asked
 		switch {
+		case seen.State == nil && seen.Error == "": // a lab's node does not ask its peers
 		case seen.State == nil:
 			c.noteFailedCall(failedCall{from: view.Asked, to: seen.ID, why: seen.Error})
 		case own == nil && isAsked:

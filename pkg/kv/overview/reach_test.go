@@ -22,6 +22,17 @@ func viewWithout(asked protocol.NodeID, refusing ...protocol.NodeID) Cluster {
 	return view
 }
 
+// ownView returns the view of a node of three without a leader that does not ask its peers.
+func ownView(asked protocol.NodeID) Cluster {
+	view := viewWithout(asked)
+	for i := range view.Nodes {
+		if view.Nodes[i].ID != asked {
+			view.Nodes[i].State = nil
+		}
+	}
+	return view
+}
+
 func TestMerge_NamesTheAddressesThatRefuse(t *testing.T) {
 	for name, test := range map[string]struct {
 		views    []Cluster
@@ -39,6 +50,10 @@ func TestMerge_NamesTheAddressesThatRefuse(t *testing.T) {
 		"one link is down during an election": {
 			[]Cluster{viewWithout("n1", "n2"), viewWithout("n2"), viewWithout("n3")},
 			[]string{"The nodes have not elected", "n1 cannot reach n2 (refused at n1-n2)."},
+		},
+		"the nodes do not ask each other": {
+			[]Cluster{ownView("n1"), ownView("n2")},
+			[]string{"The nodes have not elected", "n3 does not answer: it is down, or its address was not given."},
 		},
 		"a node is down during an election": {
 			[]Cluster{viewWithout("n1", "n3"), viewWithout("n2", "n3")},

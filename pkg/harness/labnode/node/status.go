@@ -10,10 +10,11 @@ func (s *service) status(w http.ResponseWriter, r *http.Request) {
 }
 
 // nodes serves GET /v1/nodes. Unlike raftnode, the node does not ask the others, so a reader must merge the answers of all nodes.
+// The others have no error either, because that would say that a call has failed.
 func (s *service) nodes(w http.ResponseWriter, r *http.Request) {
 	var nodes []map[string]any
 	for _, member := range s.members {
-		node := map[string]any{"id": member, "error": "a lab's node reports only its own state"}
+		node := map[string]any{"id": member}
 		if member == s.name {
 			node = s.state(r)
 		}

@@ -12,11 +12,11 @@ func (p panel) emptyText() string {
 	isEmptyForLab := !slices.ContainsFunc(p.queries, query.worksForLab)
 	switch {
 	case isRare && isEmptyForLab:
-		return "None, or not known: a lab's Raft does not report this"
+		return "None (not known for a lab's Raft)"
 	case isRare:
 		return "None"
 	case isEmptyForLab:
-		return "No data: a lab's Raft does not report this"
+		return "No data (never any for a lab's Raft, which does not report this)"
 	}
 	return ""
 }

@@ -11,6 +11,13 @@ timeline:
   - await: {ops: 50, caught_up: all}
   - bind: leader
     as: A
+  # The trigger for B is set first, because B can be elected at any moment once A is cut off.
+  - trigger:
+      when: {from: not A, to: not A, method: Raft.AppendEntries, match: len(Entries) > 0}
+      do:
+        - partition: {groups: [$source, $target]}
+    name: newer-entry
+    effect: {fired: 1}
   - trigger:
       when: {from: A, method: Raft.AppendEntries, match: len(Entries) > 0}
       do:
@@ -18,13 +25,7 @@ timeline:
     name: old-entry
     effect: {fired: 1, leaders: 1}
   - await: {fired: old-entry}
-  - trigger:
-      when: {from: not A, to: not A, method: Raft.AppendEntries, match: len(Entries) > 0}
-      do:
-        - partition: {groups: [$source, $target]}
-    name: newer-entry
-    effect: {fired: 1}
-  - await: {elected: not A, fired: newer-entry}
+  - await: {leader: not A, fired: newer-entry}
     as: B
   - bind: all not A not B
     as: C

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -38,7 +39,7 @@ func (a *Await) conditions(since cluster.Snapshot, last uint64, p selector.Pool,
 		})
 	})
 	notLeader := c.nodes(a.NotLeader)
-	c.add(a.NotLeader.Given(), stage.MustHappen, a.NotLeader.String()+" not to lead", func(now cluster.Snapshot) bool {
+	c.add(a.NotLeader.Given(), stage.MustHappen, named(notLeader, "and")+" not to lead", func(now cluster.Snapshot) bool {
 		return !slices.ContainsFunc(notLeader, func(n string) bool { return now.Views[n].Leads() })
 	})
 
@@ -194,15 +195,27 @@ func (c *conditionList) one(s selector.Selector, must bool, what string, meets f
 		}
 		return ""
 	}
-	c.all = append(c.all, condition{what: s.String() + " " + what, mustHappen: must, holds: func(now cluster.Snapshot) bool { return by(now) != "" }, by: by})
+	c.all = append(c.all, condition{what: named(nodes, "or") + " " + what, mustHappen: must, holds: func(now cluster.Snapshot) bool { return by(now) != "" }, by: by})
 }
 
 // every adds a condition that holds when all selected nodes are running and meet it.
 func (c *conditionList) every(s selector.Selector, must bool, what string, meets func(now, before cluster.View) bool) {
 	nodes := c.nodes(s)
-	c.add(s.Given(), must, s.String()+" "+what, func(now cluster.Snapshot) bool {
+	c.add(s.Given(), must, named(nodes, "and")+" "+what, func(now cluster.Snapshot) bool {
 		return allRun(nodes, now, func(n string) bool { return meets(now.Views[n], c.since.Views[n]) })
 	})
+}
+
+// named lists nodes for a message, as in "n1, n2 or n3". A selector would not tell the reader which nodes were meant.
+func named(nodes []string, conjunction string) string {
+	switch last := len(nodes) - 1; {
+	case last < 0:
+		return "no node"
+	case last == 0:
+		return nodes[0]
+	default:
+		return strings.Join(nodes[:last], ", ") + " " + conjunction + " " + nodes[last]
+	}
 }
 
 // allRun reports whether all nodes run and meet a condition.

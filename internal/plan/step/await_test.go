@@ -147,3 +147,16 @@ func TestAwait_Lagging(t *testing.T) {
 		}
 	}
 }
+
+func TestAwait_NamesTheNodesThatItWaitsFor(t *testing.T) {
+	for await, want := range map[string]string{
+		"{elected: not n2}":   "n1 or n3 to be elected",
+		"{leader: all}":       "n1, n2 or n3 to lead",
+		"{not_leader: n2}":    "n2 not to lead",
+		"{installed: not n1}": "n2 and n3 to install a snapshot",
+	} {
+		if got := onlyCondition(t, await, cluster.Snapshot{}).what; got != want {
+			t.Errorf("%s waits for %q, want %q", await, got, want)
+		}
+	}
+}

@@ -64,7 +64,7 @@ func (f *Folder) inferSystem() (*system.System, error) {
 	if r.Elections > 0 {
 		s.Status = []system.Status{{Leader: "true"}}
 	}
-	if slices.ContainsFunc(r.Findings, func(c check.Finding) bool { return c.Check == "heartbeat-rate" && c.Verdict != check.NotObserved }) {
+	if r.JudgesHeartbeats() {
 		s.Heartbeat.Method = "unknown"
 	}
 	return s, err

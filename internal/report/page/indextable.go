@@ -30,7 +30,7 @@ func allColumns() []column {
 		},
 		{
 			ID: "commits", Heading: "Commits", Worst: "fewest",
-			isKnown: func(e Entry) bool { return e.figures.Committed > 0 || e.figures.HeartbeatPeak > 0 },
+			isKnown: func(e Entry) bool { return e.figures.Committed > 0 },
 			badness: func(e Entry) float64 { return 1 / float64(1+e.figures.Committed) },
 		},
 		{

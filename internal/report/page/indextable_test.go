@@ -29,3 +29,10 @@ func TestNewTable_MarksNoLargeTie(t *testing.T) {
 		}
 	}
 }
+
+func TestNewTable_HasNoCommitsForAScenarioWithoutWrites(t *testing.T) {
+	rows := newTable([]Entry{{figures: view.Figures{HeartbeatPeak: 9}}, {figures: view.Figures{HeartbeatPeak: 9, Committed: 5}}}).rows
+	if c := rows[0].Cells[1]; c.Column.ID != "commits" || c.IsKnown || c.IsWorst {
+		t.Errorf("the cell of %s is known: %v, and marked: %v", c.Column.ID, c.IsKnown, c.IsWorst)
+	}
+}

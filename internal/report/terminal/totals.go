@@ -49,10 +49,16 @@ func heartbeatTotal(results []runfolder.Result, leavesSomeOut bool) []Total {
 	} else if leavesSomeOut {
 		text += ", with correct nodes"
 	}
+	isJudged := func(r runfolder.Result) bool { return r.HeartbeatPeak == highest.HeartbeatPeak && r.JudgesHeartbeats() }
+	if highest.HeartbeatPeak > raft.HeartbeatLimit && !slices.ContainsFunc(results, isJudged) {
+		text += "; not judged there, but " + runfolder.WhoJudgesHeartbeats
+	}
 	return []Total{{"heartbeats", text}}
 }
 
+// commitTotal counts only the scenarios that have a figure in the table. Nobody writes in the others.
 func commitTotal(results []runfolder.Result, leavesSomeOut bool) []Total {
+	results = slices.DeleteFunc(slices.Clone(results), func(r runfolder.Result) bool { return r.Committed == 0 })
 	if len(results) == 0 {
 		return nil
 	}

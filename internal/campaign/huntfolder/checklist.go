@@ -114,7 +114,7 @@ func (c *Checklist) with(other *Checklist) *Checklist {
 	for _, e := range other.Entries {
 		if i, found := places[e.Name()]; !found {
 			union.Entries = append(union.Entries, e)
-		} else if cmp.Or(cmp.Compare(gravity(e), gravity(union.Entries[i])), cmp.Compare(len(e.Attempts), len(union.Entries[i].Attempts))) > 0 {
+		} else if cmp.Or(cmp.Compare(e.RankAmongShards(), union.Entries[i].RankAmongShards()), cmp.Compare(len(e.Attempts), len(union.Entries[i].Attempts))) > 0 {
 			union.Entries[i] = e
 		}
 	}
@@ -128,14 +128,6 @@ func (c *Checklist) places() map[string]int {
 		places[e.Name()] = i
 	}
 	return places
-}
-
-// gravity puts an unjudged fault below all verdicts, because a list that is continued tries it again.
-func gravity(e listed.Result) int {
-	if e.Standing == listed.Unjudged && !e.InDoubt {
-		return 1
-	}
-	return 2 * e.Standing.Gravity()
 }
 
 // doubtsOfList returns why a list keeps its hunt from passing. If there is nothing but the list, all of it must have been survived.

@@ -2,7 +2,6 @@ package listed
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -158,14 +157,6 @@ const (
 	Known         Standing = "known"    // it has failed as the user expects
 	Failed        Standing = "failed"
 )
-
-// Standings returns all, the gravest last.
-func Standings() []Standing {
-	return []Standing{Untried, NotApplicable, Survived, Warned, Unjudged, LeftOut, Known, Failed}
-}
-
-// Gravity returns its index in [Standings].
-func (s Standing) Gravity() int { return slices.Index(Standings(), s) }
 
 // Result is what came of a fault, and why.
 type Result struct {

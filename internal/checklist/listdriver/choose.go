@@ -27,7 +27,7 @@ func (d *Driver) IsSearching() bool {
 }
 
 func (d *Driver) hasOvertimeFor(t *task) bool {
-	isSought := t.part > 0 && t.isSoughtForFailure() && time.Since(t.search.since) < d.o.HalveFor
+	isSought := t.isSuspect() && t.isSoughtForFailure() && time.Since(t.search.since) < d.o.HalveFor
 	return isSought || t.wrong != nil
 }
 
@@ -44,7 +44,7 @@ func (d *Driver) nextPart(terms Terms, isNewSystem bool) []*task {
 			halving = append(halving, t.search)
 		}
 		hasTime := !terms.IsLate || d.hasOvertimeFor(t)
-		if t.part > 0 && !t.isBusy() && hasTime {
+		if t.isSuspect() && !t.isBusy() && hasTime {
 			parts[t.part] = append(parts[t.part], t)
 		}
 	}
@@ -211,7 +211,7 @@ func (d *Driver) leaveOutSequels() {
 			return first.Standing == listed.Failed && first.After == nil && first.LeavesAs(*t.entry.After)
 		})
 		if at >= 0 {
-			t.leaveOut(d.entries[at].Name(), d.entries[at].Cause)
+			d.decide(t, leftOut(d.entries[at].Name(), d.entries[at].Cause))
 		}
 	}
 }

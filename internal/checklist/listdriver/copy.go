@@ -14,7 +14,6 @@ import (
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
-	"whitewater/internal/trial"
 )
 
 // mostSteps retires a copy, because each verdict reads its whole record.
@@ -40,6 +39,9 @@ type Look struct {
 
 // Copy is one running system.
 type Copy struct {
+	// Number is that of its run, for the journal. The caller sets it.
+	Number int
+
 	d        *Driver
 	plan     *plan.Plan
 	template string // see [listed.Fault]
@@ -65,11 +67,16 @@ type try struct {
 	Nth       int         // likewise
 	IsPatient bool        // its request has not come before
 
+	copy   *Copy
 	task   *task
 	judged *attempt.Judged // nil: it is no attempt, or has not ended
 	// isHandedOn means that its round no longer decides its result, because it has had a wrong result.
 	isHandedOn bool
-	known      *trial.Symptom // that result, if the user knows it and the round has not ended
+}
+
+// awaitsChecksOfKnown reports whether the try has had a wrong result that the user knows, and its round has not ended.
+func (one *try) awaitsChecksOfKnown() bool {
+	return one.task.phase == wrongButKnown && one.task.lastTry == one
 }
 
 // canCheckRounds reports whether a checkpoint can make all checks, as far as the system's file shows.
@@ -90,7 +97,7 @@ func (d *Driver) Begin(terms Terms) (*Copy, error) {
 	if len(tasks) == 0 {
 		return nil, nil
 	}
-	c := &Copy{d: d, template: tasks[0].entry.Template, isAlone: len(tasks) == 1 && tasks[0].part > 0}
+	c := &Copy{d: d, template: tasks[0].entry.Template, isAlone: len(tasks) == 1 && tasks[0].isSuspect()}
 	if t := tasks[0]; c.isAlone && d.isNewlyWrong(t) && t.tries == 0 {
 		c.onlyTest = t.Test
 	}
@@ -108,7 +115,7 @@ func (d *Driver) planOf(tries []*try, timing Timing) (*plan.Plan, error) {
 	switch {
 	case tries[0].Kind == listed.Migration:
 		steps = slices.Insert(steps, 1, Calm(calmTime)...)
-	case tries[0].Test != "" && tries[0].task.part == 0: // the first runs of a long suite have lasted long enough
+	case tries[0].Test != "" && !tries[0].task.isSuspect(): // the first runs of a long suite have lasted long enough
 	case !d.isNewlyWrong(tries[0].task):
 		steps = append(Calm(calmTime), steps...)
 	}
@@ -129,22 +136,23 @@ func (d *Driver) stepsOf(tries []*try, timing Timing) (steps []plan.Step) {
 // take adds some tasks to the round.
 func (c *Copy) take(tasks []*task) []*try {
 	for _, t := range tasks {
-		t.state = running
+		t.phase = running
 		if t.entry.Kind == listed.Series && c.d.isSoonerInSuite(t.entry.Fault) {
 			t.needsSuite = true
 		}
 		c.tries++
-		one := &try{Fault: t.fault(), task: t, Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
+		one := &try{Fault: t.fault(), copy: c, task: t, Step: fmt.Sprint(t.entry.Kind, "-", c.tries), Site: t.Site, IsPatient: t.tries > 0}
 		pick := t.pick()
 		one.Test = pick.Test
 		one.Nth = pick.Nth
 		if pick.IsOnly && t.tries > 0 { // a job may have fallen within that call only by chance
 			one.Site.Call = ""
 		}
+		t.lastTry = one
 		c.round = append(c.round, one)
 		c.isRetiring = c.isRetiring || one.EndsRun()
 	}
-	c.isOfPart = tasks[0].part > 0
+	c.isOfPart = tasks[0].isSuspect()
 	return c.round[len(c.round)-len(tasks):]
 }
 
@@ -160,14 +168,14 @@ func (c *Copy) takeSeveral(tasks []*task, terms Terms) []*try {
 	c.take(tasks)
 	for c.round[len(c.round)-1].task.isQuick() {
 		last := c.round[len(c.round)-1].task
-		last.state = passedOn // on this copy, the next task of its fault keeps the order
+		last.phase = passedOn // on this copy, the next task of its fault keeps the order
 		next := c.following(tasksOf(c.round), terms)
-		last.state = running
+		last.phase = running
 		if len(next) == 0 || !next[0].isQuick() || totalCost(append(tasksOf(c.round[from:]), next[0]), terms.Timing) > quickTime {
 			break
 		}
 		if next[0].entry == last.entry {
-			last.state = passedOn
+			last.phase = passedOn
 		}
 		c.take(next)
 	}
@@ -188,7 +196,7 @@ func (c *Copy) OnlyWarns() bool { return len(c.round) > 0 && c.round[0].OnlyWarn
 
 // NeedsCheckpoint reports whether faults have been made that would be lost without the checks of their round. Suspects do not count.
 func (c *Copy) NeedsCheckpoint() bool {
-	return !c.isOfPart && slices.ContainsFunc(c.round, func(one *try) bool { return one.task.state == made })
+	return !c.isOfPart && slices.ContainsFunc(c.round, func(one *try) bool { return one.task.awaitsCheckpoint() })
 }
 
 // IsChecking reports whether the next look comes after the checks of a round.
@@ -312,16 +320,16 @@ func (c *Copy) readAttempts(look Look) {
 func (c *Copy) handOn(one *try, faults []check.Fault) {
 	t := one.task
 	one.isHandedOn = true
-	if slices.ContainsFunc(t.entry.tasks, func(other *task) bool { return other != t && other.isUnconfirmed() }) && t.part == 0 {
-		t.release()
+	if slices.ContainsFunc(t.entry.tasks, func(other *task) bool { return other != t && other.isUnconfirmed() }) && !t.isSuspect() {
+		c.d.decide(t, waitsForOtherSite())
 		return
 	}
 	symptom := c.d.symptomOf(one, faults)
 	isKnown := c.d.o.IsKnown(symptom)
 	c.hadNewBug = c.hadNewBug || !isKnown
-	if isKnown && t.part == 0 {
-		one.known = &symptom
-		t.keepKnown(symptom)
+	if isKnown && !t.isSuspect() {
+		t.known = &symptom
+		c.d.decide(t, knownWrongResult(symptom))
 		return
 	}
 	c.d.suspectWrong(t, symptom)
@@ -344,11 +352,8 @@ func (t *task) note(a attempt.Judged) {
 // Abandon says that the copy has ended without a verdict on its last round.
 func (c *Copy) Abandon() {
 	c.leave()
-	for _, one := range c.round {
-		if !one.isHandedOn || one.known != nil {
-			one.task.release()
-		}
-	}
+	isDecided := func(one *try) bool { return one.isHandedOn && !one.awaitsChecksOfKnown() }
+	c.d.drop(slices.DeleteFunc(slices.Clone(c.round), isDecided), runAbandoned())
 }
 
 func (c *Copy) leave() {

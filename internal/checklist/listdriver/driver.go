@@ -26,6 +26,9 @@ type Options struct {
 	// Suspected is told of each failure that is now confirmed or searched for, and Judged of each row whose faults all have their results.
 	Suspected func(faults int, symptom string)
 	Judged    func(row []listed.Result)
+	// Decided gets each decision about a task. Dropped is told of faults that were made in vain, why, and what their run has shown.
+	Decided func(listed.Decision)
+	Dropped func(faults int, reason, seen string)
 }
 
 // Terms say what the driver may do now.
@@ -109,7 +112,7 @@ func (d *Driver) IsDone() bool { return !slices.ContainsFunc(d.entries, (*entry)
 func (d *Driver) GiveUp(kind listed.Kind, why string) error {
 	for t := range d.openTasks() {
 		if t.entry.Kind == kind {
-			t.settle(listed.Result{Standing: listed.Unjudged, Text: why})
+			d.decide(t, givenUp(why))
 		}
 	}
 	defer d.update()
@@ -121,7 +124,7 @@ func (d *Driver) update() {
 	d.leaveOutSequels()
 	for _, e := range d.entries {
 		isHeld := d.mayLoseTick(e) && !slices.ContainsFunc(e.tasks, func(t *task) bool { return t.Standing == listed.Failed })
-		if !e.isOpen() || isHeld || !e.conclude() {
+		if !e.isOpen() || isHeld || !d.conclude(e) {
 			continue
 		}
 		var row []listed.Result
@@ -141,8 +144,7 @@ func (d *Driver) Close() error {
 	err := d.closeSearches(true)
 	for t := range d.openTasks() {
 		if t.wrong != nil {
-			text := t.wrong.Summary + "; no time was left to confirm that on a new system"
-			t.settle(listed.Result{Standing: listed.Unjudged, Text: text, InDoubt: t.isDoubted, IsPartial: true, Sightings: t.wrong.Sightings})
+			d.decide(t, noTimeToConfirm(t))
 		}
 	}
 	d.update()

@@ -127,7 +127,7 @@ func TestDriver_AKnownWrongResultDropsNoRepeatBeforeItsCheckpoint(t *testing.T) 
 		}
 		return masked
 	}
-	for !slices.ContainsFunc(w.entries[0].tasks, func(t *task) bool { return t.isKnown }) && w.step() {
+	for !slices.ContainsFunc(w.entries[0].tasks, func(t *task) bool { return t.phase == wrongButKnown }) && w.step() {
 	}
 	w.running[0].copy.Abandon()
 	w.must(w.running[0].Discard())
@@ -162,9 +162,9 @@ func TestDriver_AFindingKeepsTheKnownSightingsOfItsFault(t *testing.T) {
 	for _, isKnownFirst := range []bool{true, false} {
 		w := newWorld(t, o, items, map[string]trait{items[0].Name(): wrong})
 		w.step()
-		for isKnownFirst && !w.entries[0].tasks[0].isKnown && w.step() {
+		for isKnownFirst && w.entries[0].tasks[0].phase != wrongButKnown && w.step() {
 		}
-		w.entries[0].tasks[1].settle(listed.Result{Standing: listed.Failed})
+		w.decide(w.entries[0].tasks[1], confirmed(listed.Result{Standing: listed.Failed}))
 		w.update()
 		if e := w.finish().Entries()[0]; e.Standing != listed.Failed || len(e.Sightings) == 0 {
 			t.Errorf("known first is %v: it has %+v", isKnownFirst, e)

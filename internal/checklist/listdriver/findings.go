@@ -87,24 +87,23 @@ func (d *Driver) symptomOf(one *try, faults []check.Fault) trial.Symptom {
 // They accuse nobody, so they need no new system. Otherwise one shows whether their faults have done more harm.
 func (r *round) concludeKnown() {
 	for _, one := range r.round {
-		switch t, s := one.task, one.known; {
-		case s == nil:
+		switch t := one.task; {
+		case !one.awaitsChecksOfKnown():
 		case !t.isOpen():
-			t.release()
-		case r.checks.Verdict == check.Pass && len(r.warnings()) == 0:
-			t.settle(listed.Result{Standing: listed.Known, Text: s.Summary, Sightings: s.Sightings})
-			t.dropRepeats()
+			r.d.decide(t, settledElsewhere())
+		case r.hasPassedCleanly():
+			r.d.decide(t, knownAndClean(*t.known))
+			r.d.dropRepeats(t)
 		default:
-			r.d.suspectWrong(t, *s)
+			r.d.suspectWrong(t, *t.known)
 		}
-		one.known = nil
 	}
 }
 
 // suspectWrong takes a task whose attempt has failed. It needs a new system, unless another fault has confirmed the same failure.
 func (d *Driver) suspectWrong(t *task, symptom trial.Symptom) {
 	isAwaited := t.wrong != nil
-	t.release()
+	d.decide(t, wrongResult(symptom))
 	t.wrong = &symptom
 	isAwaited = isAwaited || slices.ContainsFunc(slices.Collect(d.openTasks()), t.isTwinOf)
 	t.isDoubted = d.o.MayStayOpen && !d.o.IsKnown(symptom)
@@ -124,7 +123,7 @@ func (d *Driver) join(found listed.Result) {
 			found.Text = t.wrong.Summary
 			found.Sightings = t.wrong.Sightings
 			d.explain(t.search, []trial.Symptom{*t.wrong}, true)
-			t.settle(found)
+			d.decide(t, confirmedByOther(found))
 		}
 	}
 }
@@ -146,8 +145,7 @@ func (r *round) confirm() error {
 	case len(news) == 0:
 		return r.confirmKnown(one, symptoms[0])
 	case r.Result.Verdict != check.Fail:
-		o := listed.Result{Standing: listed.Unjudged, Text: news[0].Summary, InDoubt: true, Sightings: trial.SightingsOf(symptoms)}
-		return errors.Join(r.keep(one, o), r.run.Discard())
+		return errors.Join(r.keep(one, confirmedInDoubt(news[0], symptoms)), r.run.Discard())
 	}
 	traced := tracedTo(one, news[0])
 	o := listed.Result{Standing: listed.Failed, Text: traced.Summary, Origin: traced.Origin}
@@ -160,7 +158,7 @@ func (r *round) confirm() error {
 		o.Cause, err = r.run.KeepFinding(r.asMade(one), news[0])
 	}
 	t.entry.Fault = r.asMade(one)
-	t.settle(o)
+	d.decide(t, confirmed(o))
 	d.join(o)
 	if !d.hasFailed(one) {
 		d.leaveOutLike(one, o.Cause)
@@ -178,15 +176,15 @@ func (r *round) confirmKnown(one *try, first trial.Symptom) error {
 	o := r.run.ResultOfKnown(first)
 	switch {
 	case o.Standing == listed.Known:
-		one.task.settle(o)
-		one.task.dropRepeats()
+		r.d.decide(one.task, confirmedAsKnown(o))
+		r.d.dropRepeats(one.task)
 		return r.run.Record(r.Result, nil)
-	case one.task.tries == 0: // it may have been chance
+	case one.task.tries == 0:
 		one.task.search = nil
-		one.task.retry(o)
+		r.d.decide(one.task, knownWithGap(o, true))
 		return r.run.Discard()
 	}
-	return errors.Join(r.keep(one, o), r.run.Discard())
+	return errors.Join(r.keep(one, knownWithGap(o, false)), r.run.Discard())
 }
 
 // asMade returns a fault of two steps as its first, if the second has not hit.
@@ -204,7 +202,7 @@ func (d *Driver) leaveOutLike(one *try, cause string) {
 	for t := range d.openTasks() {
 		isAlike := t.entry != one.task.entry && t.Site.Call == one.Site.Call && t.fault().Repeats(one.Fault)
 		if isAlike && !t.isBusy() && t.wrong == nil {
-			t.leaveOut(one.Name(), cause)
+			d.decide(t, leftOut(one.Name(), cause))
 		}
 	}
 }
@@ -217,7 +215,7 @@ func (d *Driver) leaveOutRepeats(suspects []*try, symptoms []trial.Symptom) (has
 	}
 	for _, one := range suspects {
 		if found := d.findingOf(tracedTo(one, news[0])); found != nil {
-			one.task.leaveOut(found.Name(), found.Cause)
+			d.decide(one.task, leftOut(found.Name(), found.Cause))
 			has = true
 		}
 	}
@@ -232,8 +230,4 @@ func (d *Driver) endRepeatedSearches() {
 		})
 		s.isExplained = s.isExplained || d.leaveOutRepeats(waiting, s.symptoms)
 	}
-}
-
-func (t *task) leaveOut(finding, cause string) {
-	t.settle(listed.Result{Standing: listed.LeftOut, Text: "it would only repeat the finding at " + finding, Cause: cause})
 }

@@ -2,12 +2,10 @@ package listdriver
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/base/plural"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
@@ -43,14 +41,11 @@ func (d *Driver) hasNewFailure(s *search) bool { return s.hasFailed() && len(d.n
 func (r *round) searchFailure() error {
 	symptoms := r.run.Symptoms(r.checks)
 	if r.d.leaveOutRepeats(r.acted, symptoms) {
-		releaseAll(r.acted)
+		r.d.drop(r.acted, roundSpoilt(r.summary()))
 		return r.run.Discard()
 	}
 	if r.d.o.HalveFor == 0 && r.checks.Verdict == check.Fail {
-		text := fmt.Sprintf("a round of %s has failed, and --shrink-for 0 leaves no time to halve it", plural.Count(len(r.acted), "fault"))
-		for _, one := range r.acted {
-			one.task.settle(listed.Result{Standing: listed.Unjudged, Text: text})
-		}
+		r.d.decideAll(r.acted, noTimeToBisect(len(r.acted)))
 		return r.run.Record(r.checks, nil)
 	}
 	leading := append(r.d.news(symptoms), symptoms...)[0]
@@ -64,9 +59,7 @@ func (r *round) searchWarning(suspects []*try, w runfolder.Warning) error {
 		r.halve(&search{suspects: suspects, text: textOf(w)})
 		return nil
 	}
-	for _, one := range suspects {
-		one.task.settle(listed.Result{Standing: listed.Warned, Text: textOf(w) + "; --shrink-for 0 leaves no time to find which fault causes that"})
-	}
+	r.d.decideAll(suspects, noTimeToBisectWarning(textOf(w)))
 	return r.run.Record(r.checks, nil)
 }
 
@@ -76,7 +69,7 @@ func (r *round) halve(s *search) {
 	s.round = r
 	s.tasks = tasksOf(s.suspects)
 	s.since = r.run.BeginSearch(!slices.ContainsFunc(d.searches, (*search).hasFailed))
-	if s.tasks[0].part > 0 {
+	if s.tasks[0].isSuspect() {
 		s.whole = s.tasks[0].search
 	}
 	first := s.tasks[:(len(s.tasks)+1)/2]
@@ -90,7 +83,7 @@ func (r *round) halve(s *search) {
 	}
 	d.parts += 2
 	for _, t := range s.tasks {
-		t.release()
+		d.decide(t, bisected(len(s.tasks), s.text))
 		t.search = s
 		t.part = d.parts - 1
 		if slices.Contains(first, t) {
@@ -201,20 +194,20 @@ func (d *Driver) closeUnexplained(s *search, isCutShort bool) (err error) {
 	}
 	hasSurvivedAlone := len(s.tasks) == 1 && s.tasks[0].hasSurvived()
 	if isWorthALook && hasSurvivedAlone && !r.hadWrongResult() {
-		err = r.warn(s.suspects[0], s.text+"; that did not recur on a new system")
+		err = r.warn(s.suspects[0], checkpointNotConfirmed(s.text+"; that did not recur on a new system"))
 		r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, mayHaveFault)
 	} else if warning != "" {
-		s.takeTicks(warning)
+		d.takeTicks(s, warning)
 	}
 	d.explain(s.whole, s.symptoms, d.hasNewFailure(s))
 	return errors.Join(err, r.run.Record(r.checks, doubts))
 }
 
 // takeTicks gives a warning to each suspect that has survived since. Any of them may have caused it.
-func (s *search) takeTicks(warning string) {
+func (d *Driver) takeTicks(s *search, warning string) {
 	for _, t := range s.tasks {
 		if t.hasSurvived() {
-			t.settle(listed.Result{Standing: listed.Warned, Text: warning})
+			d.decide(t, roundWarned(warning))
 		}
 	}
 }

@@ -21,7 +21,7 @@ func (d *Driver) Progress() listed.Progress {
 		}
 	}
 	for t := range d.openTasks() {
-		if t.part > 0 {
+		if t.isSuspect() {
 			p.Suspects++
 		}
 	}
@@ -30,7 +30,7 @@ func (d *Driver) Progress() listed.Progress {
 
 func (e *entry) isEnded() bool { return !e.isOpen() && !e.IsPartial }
 
-func (t *task) wasMade() bool { return t.state == made || t.Standing != listed.Untried }
+func (t *task) wasMade() bool { return t.awaitsCheckpoint() || t.Standing != listed.Untried }
 
 // Work returns for how long the tasks keep the list busy that have been made, and those that are to come. Only the ratio of the two is
 // reliable. Repeats are expected as often as they have come so far.

@@ -96,8 +96,15 @@ func shownAt(result runfolder.Result) int64 {
 
 // isClean reports whether the copy is undamaged, and nothing of its record needs to be kept.
 func (r *round) isClean() bool {
-	return r.checks.Verdict == check.Pass && len(r.warnings()) == 0 && !slices.ContainsFunc(r.acted, (*try).isOdd)
+	return r.hasPassedCleanly() && !slices.ContainsFunc(r.acted, (*try).isOdd)
 }
+
+func (r *round) hasPassedCleanly() bool {
+	return r.checks.Verdict == check.Pass && len(r.warnings()) == 0
+}
+
+// summary says what the checks of the round have found.
+func (r *round) summary() string { return phrase.Cut(r.checks.Summary, longestText) }
 
 // hadWrongResult reports whether a fault of the round has failed by itself, and so may explain whatever else has gone wrong.
 func (r *round) hadWrongResult() bool {
@@ -127,82 +134,114 @@ func (c *Copy) End(run Ended, look Look, timing Timing) error {
 	return err
 }
 
+// conclude does what follows from the conclusion of the round.
 func (r *round) conclude() error {
+	conclusion := concludeRound(r.facts())
 	r.concludeKnown()
-	r.soften()
-	isInDoubt := runfolder.KindOfUnknown(r.checks) == runfolder.InDoubt
-	isDoubtOfSystem := isInDoubt && !r.checks.Starved && !judge.NeedsLongerWatch(r.checks)
-	hasGoneWrong := r.checks.Verdict == check.Fail || isDoubtOfSystem
-	hasOwnFailure := r.checks.Verdict == check.Fail && len(r.acted) > 0 && !r.hasFinding()
-	switch {
-	case r.isAlone && r.d.hasFailed(r.round[0]):
-		return r.confirm()
-	case r.mayNeedRace():
-		r.round[0].task.retry(listed.Result{})
-		return r.run.Discard()
-	case r.checks.Verdict == check.Pass:
+	switch conclusion {
+	case roundOnlyWarns:
+		r.soften()
 		return r.concludePassed()
-	case r.hadWrongResult() && !hasOwnFailure:
-		releaseAll(r.acted, r.others)
-		return r.run.Discard()
-	case hasGoneWrong && len(r.acted) > 0 && r.isAlone:
+	case roundConfirms:
 		return r.confirm()
-	case hasGoneWrong && len(r.acted) > 0:
-		releaseAll(r.others)
+	case roundNeedsSecond:
+		r.d.decide(r.round[0].task, notConfirmedYet())
+		return r.run.Discard()
+	case roundPassed:
+		return r.concludePassed()
+	case roundIsSpoilt:
+		r.d.drop(slices.Concat(r.acted, r.others), roundSpoilt(r.summary()))
+		return r.run.Discard()
+	case roundIsBisected:
+		r.d.decideAll(r.others, afterTrouble())
 		return r.searchFailure()
 	}
-	return r.concludeUnjudged(hasGoneWrong || isInDoubt || trial.FailedToStart(r.checks))
+	return r.concludeUnjudged(conclusion == roundHasTrouble)
 }
 
-// mayNeedRace reports whether a wrong result did not recur in its first try on a new system.
-func (r *round) mayNeedRace() bool {
-	isFirstTry := r.isAlone && r.round[0].task.wrong != nil && r.round[0].task.tries == 0
-	return isFirstTry && (r.checks.Verdict == check.Pass || r.onlyTest != "")
+func (r *round) facts() roundFacts {
+	f := roundFacts{
+		checkpoint:     checkpointOf(r.checks),
+		hasActed:       len(r.acted) > 0,
+		isAlone:        r.isAlone,
+		hadOneTest:     r.onlyTest != "",
+		hadWrongResult: r.hadWrongResult(),
+		hasFinding:     r.hasFinding(),
+	}
+	isInDoubt := runfolder.KindOfUnknown(r.checks) == runfolder.InDoubt && !r.checks.Starved
+	isTroubled := f.checkpoint == checksFailed || isInDoubt
+	f.onlyWarns = isTroubled && f.hasActed && r.acted[0].OnlyWarns // such faults have a copy of their own
+	if r.isAlone {
+		suspect := r.round[0]
+		f.isWrongAgain = r.d.hasFailed(suspect)
+		f.isFirstConfirm = suspect.task.wrong != nil && suspect.task.tries == 0
+	}
+	return f
+}
+
+func checkpointOf(checks runfolder.Result) checkpoint {
+	isInDoubt := runfolder.KindOfUnknown(checks) == runfolder.InDoubt
+	switch {
+	case checks.Verdict == check.Pass:
+		return checksPassed
+	case checks.Verdict == check.Fail:
+		return checksFailed
+	case isInDoubt && !checks.Starved && !judge.NeedsLongerWatch(checks):
+		return systemInDoubt
+	case isInDoubt:
+		return hostInDoubt
+	case trial.FailedToStart(checks):
+		return failedToStart
+	}
+	return checksAreBlind
 }
 
 // concludeUnjudged takes a round that proves nothing, or that has gone wrong before its faults.
 func (r *round) concludeUnjudged(hasTrouble bool) error {
-	unjudged := listed.Result{Standing: listed.Unjudged, Text: phrase.Cut(r.checks.Summary, longestText)}
-	for _, one := range r.acted {
-		one.task.retry(unjudged)
+	if hasTrouble {
+		r.d.drop(slices.Concat(r.acted, r.others), roundWithoutVerdict(r.summary()))
+		return r.run.Record(r.checks, nil)
 	}
+	r.d.drop(r.acted, roundWithoutVerdict(r.summary()))
 	for _, one := range r.others {
-		if hasTrouble {
-			one.task.retry(unjudged)
-		} else {
-			r.retryMissed(one)
-		}
+		r.decideTry(one, tryFacts{miss: r.missOf(one)})
 	}
-	if !hasTrouble && len(r.acted) == 0 && len(r.others) > 0 {
+	if len(r.acted) == 0 && len(r.others) > 0 {
 		return r.run.Discard()
 	}
 	return r.run.Record(r.checks, nil)
 }
 
-func releaseAll(lists ...[]*try) {
-	for _, one := range slices.Concat(lists...) {
-		one.task.release()
-	}
-}
-
 // survive concludes the tries of a round that has passed.
 func (r *round) survive() {
 	for _, one := range slices.Concat(r.acted, r.others) {
-		hasMetWholeSuite := one.Test != "" && one.judged != nil && one.judged.Test == ""
-		switch {
-		case r.wasStuckBefore(one):
-			one.task.release()
-		case one.judged != nil && one.judged.Outcome == attempt.Undecided:
-			one.task.retry(listed.Result{Standing: listed.Unjudged, Text: "the suite did not pass between its runs with this fault: raise `recovery`"})
-		case hasMetWholeSuite && one.Nth != one.task.pick().InSuite: // it has hit another test
-			one.task.needsSuite = true
-			one.task.release()
-		case !slices.ContainsFunc(r.Faults, one.IsMadeBy), one.IsAttempt() && (one.judged == nil || one.judged.Outcome == attempt.Missed):
-			r.retryMissed(one)
-		default:
-			one.task.settle(listed.Result{Standing: listed.Survived})
-		}
+		r.decideTry(one, r.factsOf(one))
 	}
+}
+
+// decideTry gives a try its outcome. A fault at connections that has missed aims at another request next time.
+func (r *round) decideTry(one *try, f tryFacts) {
+	o := concludeTry(f)
+	hasMissed := f.miss != nil && o.effect == retries
+	if hasMissed && !one.IsAttempt() && one.Subject == listed.OfConnections {
+		one.task.entry.Fault = survey.Retargeted(r.Source, one.Fault)
+	}
+	r.d.decide(one.task, o)
+}
+
+func (r *round) factsOf(one *try) tryFacts {
+	a := one.judged
+	hasMetWholeSuite := one.Test != "" && a != nil && a.Test == ""
+	f := tryFacts{
+		wasStuckBefore: r.wasStuckBefore(one),
+		isUndecided:    a != nil && a.Outcome == attempt.Undecided,
+		hitAnotherTest: hasMetWholeSuite && one.Nth != one.task.pick().InSuite,
+	}
+	hasMissedAttempt := one.IsAttempt() && (a == nil || a.Outcome == attempt.Missed)
+	if hasMissedAttempt || !slices.ContainsFunc(r.Faults, one.IsMadeBy) {
+		f.miss = r.missOf(one)
+	}
+	return f
 }
 
 // wasStuckBefore reports whether an earlier fault of the round may have kept the attempt of a try from getting anywhere.
@@ -214,31 +253,19 @@ func (r *round) wasStuckBefore(one *try) bool {
 	return !hasHit && one != r.round[0]
 }
 
-// retryMissed takes a try whose fault has met nothing.
-func (r *round) retryMissed(one *try) {
+func (r *round) missOf(one *try) *missFacts {
 	t := one.task
-	o := listed.Result{Standing: listed.Unjudged}
-	switch {
-	case one.Kind == listed.Series && one.Test != "" && t.wrong == nil: // the suite may make the request more often
-		t.needsSuite = true
-		t.release()
-		return
-	case t.isOptional(), t.tries > 0 && r.isSiteByChance(one):
-		o = listed.Result{Standing: listed.NotApplicable, Text: "the system gave it no chance"}
-	case t.isLastTry() && r.isShadowed(one):
-		t.release()
-		return
-	case one.Aim.Then == "":
-		o.Text = "the step could not be carried out: " + cmp.Or(r.checks.Steps.FirstSkipped, "it had no effect")
-	case len(r.Faults) > 0 && r.Source.Survey.CameSince(one.Fault, r.Faults[0].From):
-		o.Text = "no such request came while the fault waited for one: let the tests make it more often"
-	default:
-		o.Text = "this request has stopped coming: let each run of the tests cause it, for example with new data"
+	f := &missFacts{
+		isSeriesInOneTest: one.Kind == listed.Series && one.Test != "" && t.wrong == nil,
+		isOptional:        t.isOptional() || (t.tries > 0 && r.isSiteByChance(one)),
+		isShadowed:        t.isLastTry() && r.isShadowed(one),
 	}
-	if !one.IsAttempt() && one.Subject == listed.OfConnections {
-		t.entry.Fault = survey.Retargeted(r.Source, one.Fault)
+	if one.Aim.Then == "" {
+		f.notMade = cmp.Or(r.checks.Steps.FirstSkipped, "it had no effect")
+	} else {
+		f.stillComes = len(r.Faults) > 0 && r.Source.Survey.CameSince(one.Fault, r.Faults[0].From)
 	}
-	t.retry(o)
+	return f
 }
 
 // isSiteByChance reports whether the request of a try may have fallen within its call only by chance: it is also background work, or

@@ -9,18 +9,18 @@ import (
 
 func TestTask_EndSteps(t *testing.T) {
 	for name, c := range map[string]struct {
-		state                 state
+		phase                 phase
 		isMade                bool
 		isBusy, staysToBeMade bool
 	}{
-		"its fault is made":    {state: running, isMade: true, isBusy: true},
-		"its fault has missed": {state: running, isBusy: true, staysToBeMade: true},
-		"it is released":       {state: inNoRound, isMade: true, staysToBeMade: true},
+		"its fault is made":    {phase: running, isMade: true, isBusy: true},
+		"its fault has missed": {phase: running, isBusy: true, staysToBeMade: true},
+		"it is released":       {phase: idle, isMade: true, staysToBeMade: true},
 	} {
-		one := &task{entry: &entry{}, state: c.state}
+		one := &task{entry: &entry{}, phase: c.phase}
 		one.endSteps(c.isMade)
 		if one.holdsBack(one) || one.isBusy() != c.isBusy || one.isToBeMade() != c.staysToBeMade {
-			t.Errorf("%s: its state is %d", name, one.state)
+			t.Errorf("%s: its phase is %d", name, one.phase)
 		}
 	}
 }
@@ -34,9 +34,9 @@ func TestTask_OnlyRepeatsOfDifferentSitesRunSideBySide(t *testing.T) {
 		"repeats of two sites": {task{Attempt: here, isRepeat: true}, task{Attempt: there, isRepeat: true}, false},
 		"repeats of one site":  {task{Attempt: here, isRepeat: true}, task{Attempt: here, isRepeat: true}, true},
 		"a first attempt":      {task{Attempt: here}, task{Attempt: there, isRepeat: true}, true},
-		"a wrong result":       {task{Attempt: here, isRepeat: true, wrong: &trial.Symptom{}}, task{Attempt: there, isRepeat: true}, true},
+		"a wrong result":       {task{Attempt: here, isRepeat: true, suspicion: suspicion{wrong: &trial.Symptom{}}}, task{Attempt: there, isRepeat: true}, true},
 	} {
-		c.running.entry, c.running.state = &entry{}, running
+		c.running.entry, c.running.phase = &entry{}, running
 		if c.running.holdsBack(&c.waiting) != c.isHeld {
 			t.Errorf("%s: want %v", name, c.isHeld)
 		}

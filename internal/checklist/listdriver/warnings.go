@@ -1,12 +1,10 @@
 package listdriver
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/check/writes"
 	"whitewater/internal/evidence/attempt"
@@ -32,13 +30,9 @@ func (one *try) isOdd() bool {
 	return one.judged != nil && slices.Contains([]attempt.Outcome{attempt.Odd, attempt.Lost, attempt.Wrong}, one.judged.Outcome)
 }
 
-// soften turns what has gone wrong into a warning, if only faults that the user has not asked for can have caused it.
+// soften turns what has gone wrong into a warning.
 func (r *round) soften() {
 	result := &r.checks
-	isTroubled := result.Verdict == check.Fail || (runfolder.KindOfUnknown(*result) == runfolder.InDoubt && !result.Starved)
-	if !isTroubled || len(r.acted) == 0 || !r.acted[0].OnlyWarns { // such faults have a copy of their own
-		return
-	}
 	at := slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict && f.Check == plan.FindRecovery })
 	if at < 0 {
 		at = slices.IndexFunc(result.Findings, func(f check.Finding) bool { return f.Verdict == result.Verdict })
@@ -47,16 +41,16 @@ func (r *round) soften() {
 	text := phrase.Cut(result.Findings[at].Summary, longestText-len(advice)) + advice
 	result.Warnings = slices.Insert(result.Warnings, 0, runfolder.Warning{Check: plan.FindRecovery, Text: text, Until: shownAt(*result)})
 	result.Verdict = check.Pass
-	releaseAll(r.others)
+	r.d.decideAll(r.others, afterTrouble())
 	r.others = nil
 }
 
 // concludePassed takes the last round of a copy whose checks have passed.
 func (r *round) concludePassed() (err error) {
-	texts, late := r.attribute()
+	warned, late := r.attribute()
 	for _, one := range slices.Clone(r.acted) {
-		if texts[one] != "" {
-			err = errors.Join(err, r.warn(one, texts[one]))
+		if o, isWarned := warned[one]; isWarned {
+			err = errors.Join(err, r.warn(one, o))
 			r.acted = slices.DeleteFunc(r.acted, func(other *try) bool { return other == one })
 		}
 	}
@@ -68,8 +62,8 @@ func (r *round) concludePassed() (err error) {
 	r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, func(w runfolder.Warning) bool { return mayHaveFault(w) || r.repeatsWrongResult(w) })
 	switch {
 	case len(late) == 0:
-	case len(texts) > 0 || r.hadWrongResult(): // if it is not from those faults, it comes back
-		releaseAll(suspects)
+	case len(warned) > 0 || r.hadWrongResult(): // if it is not from those faults, it comes back
+		r.d.drop(suspects, roundSpoilt(textOf(late[0])))
 	default:
 		r.checks.Warnings = append(late, r.checks.Warnings...)
 		if len(suspects) > 0 {
@@ -85,25 +79,26 @@ func (r *round) repeatsWrongResult(w runfolder.Warning) bool {
 }
 
 // attribute returns the warning of each try that has one, and the warnings whose fault is not known.
-func (r *round) attribute() (texts map[*try]string, late []runfolder.Warning) {
-	texts = map[*try]string{}
+func (r *round) attribute() (warned map[*try]outcome, late []runfolder.Warning) {
+	warned = map[*try]outcome{}
 	for _, one := range r.acted {
 		if one.task.wrong != nil && one.judged != nil && !one.provesNothing() {
-			texts[one] = plan.FindCommand + ": " + one.task.wrong.Summary + "; that recurred on its system, but not on a new one"
+			warned[one] = wrongOnlyOnce(plan.FindCommand + ": " + one.task.wrong.Summary + "; that recurred on its system, but not on a new one")
 		} else if one.isOdd() {
-			texts[one] = plan.FindCommand + ": " + judge.TextOf(*one.judged)
+			warned[one] = oddAttempt(plan.FindCommand + ": " + judge.TextOf(*one.judged))
 		}
 	}
 	for _, w := range r.warnings() {
 		for _, when := range r.momentsOf(w) {
-			if one := r.causeOf(w, when); one != nil {
-				texts[one] = cmp.Or(texts[one], textOf(w))
-			} else if !slices.Contains(late, w) {
+			one := r.causeOf(w, when)
+			if _, hasWarning := warned[one]; one != nil && !hasWarning {
+				warned[one] = checkWarned(textOf(w))
+			} else if one == nil && !slices.Contains(late, w) {
 				late = append(late, w)
 			}
 		}
 	}
-	return texts, late
+	return warned, late
 }
 
 // momentsOf returns each time at which a warning has happened; 0 stands for an unknown one.
@@ -137,32 +132,32 @@ func (r *round) causeOf(w runfolder.Warning, when int64) *try {
 }
 
 // warn settles a try with a warning, and ends the searches for one.
-func (r *round) warn(one *try, text string) error {
+func (r *round) warn(one *try, o outcome) error {
 	for s := one.task.search; s != nil; s = s.whole {
 		s.isExplained = s.isExplained || s.isOfWarning()
 	}
-	o := listed.Result{Standing: listed.Warned, Text: text}
 	if one.isOdd() {
-		o.Origin = tracedTo(one, trial.Symptom{Check: plan.FindCommand}).Origin
+		o.result.Origin = tracedTo(one, trial.Symptom{Check: plan.FindCommand}).Origin
 	} else if wrong := one.task.wrong; wrong != nil {
-		o.Origin = wrong.Origin
+		o.result.Origin = wrong.Origin
 	}
 	return r.keep(one, o)
 }
 
 // keep settles a try, and keeps its run with a scenario that has only its fault. Each fault needs that only once.
-func (r *round) keep(one *try, o listed.Result) error {
+func (r *round) keep(one *try, o outcome) error {
 	t := one.task
 	for _, other := range t.entry.tasks {
-		if !t.entry.isOpen() || (other.Standing == o.Standing && other.result.Folder != "") {
-			t.settle(other.result)
+		if !t.entry.isOpen() || (other.Standing == o.result.Standing && other.result.Folder != "") {
+			o.result = other.result
+			r.d.decide(t, o)
 			return nil
 		}
 	}
 	p, err := r.d.planOf([]*try{one}, r.timing)
 	if err == nil {
-		o, err = r.run.KeepFor(one.Fault, p, o)
+		o.result, err = r.run.KeepFor(one.Fault, p, o.result)
 	}
-	t.settle(o)
+	r.d.decide(t, o)
 	return err
 }

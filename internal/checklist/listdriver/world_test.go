@@ -69,6 +69,7 @@ func optionsOf(t testing.TB, faults ...string) Options {
 		Drawer: checklisttest.Drawer(t, faults...), Copies: 2, BusyCopies: 2, HalveFor: time.Hour,
 		Recall:  func(f listed.Fault) listed.Fault { return f },
 		IsKnown: func(trial.Symptom) bool { return false }, Suspected: func(int, string) {}, Judged: func([]listed.Result) {},
+		Decided: func(listed.Decision) {}, Dropped: func(int, string, string) {},
 	}
 }
 

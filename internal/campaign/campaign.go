@@ -86,6 +86,15 @@ func New(o Options) (*Campaign, error) {
 		}
 		c.Knowledge.recall(r)
 	}
+	decisions, err := o.Folder.Decisions()
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range decisions {
+		if d.Run > 0 { // a checklist does not record the runs that it discards, but their numbers are taken
+			c.number = max(c.number, d.Run)
+		}
+	}
 	c.searchedBefore = c.searched
 	c.triedBefore = c.Knowledge.requests.tried()
 	c.Findings, err = findings.Open(o.Options, o.Drawer.System, c)

@@ -23,7 +23,7 @@ import (
 // mostSurveys is how many runs may end before they have shown what the system does.
 const mostSurveys = 3
 
-// Options of a list. Each function is required.
+// Options of a list. Each function is required, unless its comment says otherwise.
 type Options struct {
 	Named []string // the kinds of faults that the user has asked for
 
@@ -36,6 +36,8 @@ type Options struct {
 	Listed    func(campaign.Listed)            // the faults are listed
 	Suspected func(faults int, symptom string) // some are tried again, for a failure or a warning
 	Judged    func(row []listed.Result)        // all of one place and subject have their results
+	// Dropped is told of faults that were made in vain, why, and what their run has shown. It may be nil.
+	Dropped func(faults int, reason, seen string)
 }
 
 // List is a checklist while it is made and tried. It implements [campaign.Work], and the campaign's lock guards it.
@@ -50,9 +52,10 @@ type List struct {
 	driver  *listdriver.Driver   // nil until a run has shown the requests
 	stored  huntfolder.Checklist // without its entries, and with the time of the calls before this one
 
-	memory *memory.Memory // for the next list; nil until this one is made
-	suite  memory.Suite   // as the survey has seen it
-	pace   pace
+	journal *journal
+	memory  *memory.Memory // for the next list; nil until this one is made
+	suite   memory.Suite   // as the survey has seen it
+	pace    pace
 
 	isSurveyed   bool // such a run is under way
 	runsEachTest bool // that run has reached its last step
@@ -80,6 +83,7 @@ func OpenBrief(c *campaign.Campaign, o Options) (*List, error) {
 // recall takes over from an earlier call, if there was one.
 func (l *List) recall() error {
 	l.seed = findings.SeedOf(l.c.Folder.Manifest.Seed, 1)
+	l.journal = newJournal(l.c)
 	l.c.ListProgress = l.progress
 	l.c.Findings.IsProven = l.proves
 	earlier, err := l.c.Folder.Checklist()
@@ -106,6 +110,7 @@ func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
 	o := listdriver.Options{
 		Drawer: c.Drawer, Copies: c.Parallel, BusyCopies: c.Parallel, First: c.First, MayStayOpen: l.isBrief, HalveFor: c.ShrinkFor,
 		IsKnown: c.Findings.Knows, Recall: l.withPast, Suspected: l.o.Suspected, Judged: l.o.Judged,
+		Decided: l.journal.add, Dropped: l.tellDropped,
 	}
 	if one := l.stored.OneTest; one > 0 {
 		o.TestsPerSuite = int(findings.Seconds(l.stored.Pass) / one)
@@ -118,6 +123,12 @@ func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
 		}
 	}
 	return listdriver.New(o, earlier)
+}
+
+func (l *List) tellDropped(faults int, reason, seen string) {
+	if l.o.Dropped != nil {
+		l.o.Dropped(faults, reason, l.journal.hider.Hide(seen))
+	}
 }
 
 func (l *List) IsOver() bool {
@@ -218,7 +229,7 @@ func (l *List) save() error {
 			return err
 		}
 	}
-	return errors.Join(l.c.Folder.SaveChecklist(list), l.saveMemory(list))
+	return errors.Join(l.c.Folder.SaveChecklist(list), l.saveMemory(list), l.journal.err)
 }
 
 // goesOnFirst reports whether the list has time for more faults, and knows that the system can pass. A finding is reported at once, so its

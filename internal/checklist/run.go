@@ -89,6 +89,11 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 	}
 	r.Begin()
 	r.Run.Seed = l.seed
+	if r.copy != nil {
+		l.c.Lock()
+		r.copy.Number = r.Run.Number
+		l.c.Unlock()
+	}
 	r.asked = ctx
 	ctx, release := r.untilCheckpoint(ctx)
 	defer release()
@@ -234,6 +239,7 @@ func (r *listRun) nextSteps(ctx context.Context, folder *runfolder.Folder) *plan
 		}
 		terms = l.terms()
 		r.copy = l.driver.Adopt(r.Plan)
+		r.copy.Number = r.Run.Number
 		terms.IsLate = false // a run without any fault would prove nothing
 	} else if !mayGoOn || terms.IsLate { // suspects then need a run that their allowance ends
 		return nil

@@ -4,6 +4,7 @@
 //	hunt.lock        locked by the process that writes the folder
 //	runs.jsonl       one Run on each line
 //	checklist.json   the Checklist
+//	decisions.jsonl  one decision of the checklist on each line
 //	failures/NAME/   one folder for each cause: failure.json, with the scenarios and reports that it names
 //	unknown/CHECK/   the last run that was unknown because of that check
 //	work/            what is under way; no result depends on it

@@ -9,6 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"whitewater/internal/campaign/listed"
 )
 
 // ErrMerge says that the folders that were named cannot be merged. Nothing was written.
@@ -120,6 +122,7 @@ type union struct {
 	runs     []Run
 	folders  []*Folder
 	list     *Checklist
+	journal  []listed.Decision
 	failures map[string]source // by cause
 }
 
@@ -139,7 +142,12 @@ func (u *union) add(f *Folder) error {
 	if err != nil {
 		return err
 	}
+	decisions, err := f.Decisions()
+	if err != nil {
+		return err
+	}
 	u.list = u.list.with(list)
+	u.journal = joinDecisions(u.journal, decisions)
 	u.folders = append(u.folders, f)
 	u.addManifest(f.Manifest)
 	if list != nil || !f.Manifest.IsChecklist { // otherwise nobody knows the faults of that shard
@@ -236,6 +244,11 @@ func (u *union) write(out *Folder) error {
 	}
 	for _, f := range u.folders {
 		if err := out.copyWarned(f); err != nil {
+			return err
+		}
+	}
+	if len(u.journal) > 0 {
+		if err := replaceLines(out.path(DecisionsFile), u.journal); err != nil {
 			return err
 		}
 	}

@@ -20,5 +20,5 @@
 //	listdriver/findings.go            confirms a suspect alone on a new system
 //	ended.go                          passes its failure to ../campaign/findings
 //	listdriver/task.go                makes the gravest result of the tasks that of the fault
-//	../campaign/huntpage/marks.go     gives that result its mark
+//	listpage/marks.go                 gives that result its mark
 package checklist

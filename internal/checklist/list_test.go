@@ -11,8 +11,8 @@ import (
 
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/report/terminal"
 	"whitewater/internal/runfolder"
@@ -133,7 +133,7 @@ func TestList_AFaultThatMeetsNothingIsNotSurvived(t *testing.T) {
 }
 
 func TestList_ASystemThatFailsWithoutFaultsAccusesNone(t *testing.T) {
-	h, err := huntpage.Read(world{bugs: []bug{bugAt("always")}}.list(t))
+	h, err := campaignview.Read(world{bugs: []bug{bugAt("always")}}.list(t))
 	if err != nil || h.Verdict != check.Fail || h.Failures[0].Failure.Item != "" {
 		t.Errorf("%v: %+v", err, h)
 	}
@@ -141,7 +141,7 @@ func TestList_ASystemThatFailsWithoutFaultsAccusesNone(t *testing.T) {
 
 func TestList_EndsIfAFinalCheckAlsoFailsInTheControl(t *testing.T) {
 	w := world{bugs: []bug{bugAt("always")}, isLate: true, change: func(o *campaign.Options) { o.Control = true }}
-	h, err := huntpage.Read(w.list(t))
+	h, err := campaignview.Read(w.list(t))
 	if err != nil || h.Verdict != check.Fail || h.Checklist.Count(listed.Untried) == 0 {
 		t.Fatalf("%v: %+v", err, h)
 	}

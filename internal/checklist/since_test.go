@@ -12,9 +12,9 @@ import (
 
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/memory"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/network/request"
@@ -45,7 +45,7 @@ func forFaults(n time.Duration) func(*campaign.Options) {
 	}
 }
 
-func survivors(h *huntpage.Hunt) (names []string) {
+func survivors(h *campaignview.Hunt) (names []string) {
 	for _, e := range h.Checklist.Entries {
 		if e.Standing == listed.Survived {
 			names = append(names, e.Name())

@@ -15,8 +15,8 @@ import (
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
 	"whitewater/internal/checklist/checklisttest"
@@ -312,9 +312,9 @@ func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 }
 
 // wantList demands a verdict, also as the exit code, and the names of all faults that have a standing.
-func wantList(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, standing listed.Standing, names ...string) *huntpage.Hunt {
+func wantList(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, standing listed.Standing, names ...string) *campaignview.Hunt {
 	t.Helper()
-	h, err := huntpage.Read(folder)
+	h, err := campaignview.Read(folder)
 	if err != nil || h.Checklist == nil {
 		t.Fatalf("there is no list: %v", err)
 	}

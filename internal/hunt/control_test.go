@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"whitewater/internal/campaign/draw"
-	"whitewater/internal/campaign/huntpage"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
 )
@@ -16,13 +16,13 @@ func TestHunt_AFailureOfTheInstrumentsIsUnknownAndHidesNoOther(t *testing.T) {
 	crash := crashed("node-exit", "panic: boom")
 	for kind, later := range map[string][]check.Finding{"kill": crash, "power": append(failing("durability", "lost"), crash...)} {
 		folder := newFolder(t, 1, 1)
-		goOn := func(kind string, control bool, want check.Verdict, script ...[]check.Finding) *huntpage.Hunt {
+		goOn := func(kind string, control bool, want check.Verdict, script ...[]check.Finding) *campaignview.Hunt {
 			t.Helper()
 			ctx, o := scripted(t, folder, script...)
 			o.Control, o.Strategy = control, hunt.Fixed
 			o.Drawer.Without, _ = draw.Choose([]string{kind})
 			_, _, huntErr := run(ctx, t, o)
-			h, err := huntpage.Read(folder)
+			h, err := campaignview.Read(folder)
 			if huntErr != nil || err != nil || h.Verdict != want {
 				t.Fatalf("%+v (%v, %v), want %s", h, huntErr, err, want)
 			}

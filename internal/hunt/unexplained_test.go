@@ -13,7 +13,7 @@ import (
 
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
@@ -99,9 +99,9 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 	return failures
 }
 
-func wantFailures(t *testing.T, folder *huntfolder.Folder, want ...string) *huntpage.Hunt {
+func wantFailures(t *testing.T, folder *huntfolder.Folder, want ...string) *campaignview.Hunt {
 	t.Helper()
-	h, err := huntpage.Read(folder)
+	h, err := campaignview.Read(folder)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -37,7 +37,7 @@ func TestHunt_GroupsWarningsAndKeepsARunOfEach(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, folder := range []*huntfolder.Folder{o.Folder, merged} {
-		h, err := huntpage.Read(folder)
+		h, err := campaignview.Read(folder)
 		if err != nil || len(h.Warnings) != 2 || h.Warnings[0].Runs != 2 || len(h.Results()[0].Warnings) != 2 {
 			t.Fatalf("%v: %+v", err, h)
 		}

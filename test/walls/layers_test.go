@@ -10,8 +10,8 @@ import (
 // layers lists the folders of internal from the top down. A package imports from its own folder and from those after it.
 func layers() []string {
 	return []string{
-		"command", "launch", "hunt", "checklist", "campaign", "trial", "report", "runner", "judge", "plan", "cluster", "runfolder", "system", "driver",
-		"workload", "check", "evidence", "network", "instrument", "base",
+		"command", "launch", "campaignview", "hunt", "checklist", "campaign", "trial", "report", "runner", "judge", "plan", "cluster", "runfolder",
+		"system", "driver", "workload", "check", "evidence", "network", "instrument", "base",
 	}
 }
 

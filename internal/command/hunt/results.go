@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
 	"whitewater/internal/report/terminal"
@@ -14,7 +14,7 @@ import (
 // concludeHunt writes the page and the JUnit file of a hunt, prints its ending, and returns its verdict. In GitHub Actions,
 // it also reports the results to GitHub.
 func concludeHunt(out io.Writer, folder *huntfolder.Folder) (check.Verdict, error) {
-	hunt, err := huntpage.Read(folder)
+	hunt, err := campaignview.Read(folder)
 	if err != nil {
 		return "", err
 	}

@@ -12,7 +12,7 @@ import (
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
-	"whitewater/internal/campaign/huntpage"
+	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
 	"whitewater/internal/cluster"
@@ -121,7 +121,7 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 	} else {
 		fmt.Fprintf(out, "hunting in %s for %v, seed %d, --parallel %d: %s\n", o.Folder.Manifest.System, f.For, f.Seed, f.Parallel, f.Dir)
 	}
-	line := huntpage.NewLine(out, launch.StyleOf(out), f.isChecklist)
+	line := campaignview.NewLine(out, launch.StyleOf(out), f.isChecklist)
 	o.Found = line.Found
 	o.NotStarted = line.NotStarted
 	c, err := campaign.New(o)

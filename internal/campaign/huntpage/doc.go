@@ -1,5 +1,0 @@
-// Package huntpage shows what a hunt has found: as one page without scripts, as a live line and last lines in a terminal, and as results for a JUnit
-// file. All but the live line know a hunt only from its folder.
-//
-// Lists and texts are cut at fixed lengths, so the size of the page does not depend on the number of runs. The folder has the rest.
-package huntpage

@@ -57,6 +57,8 @@ type world struct {
 	cause  error         // of that
 	since  *huntfolder.Folder
 	more   [][]request.Record // than the shop has
+	// inSuite changes the requests of each run of the whole suite, and alone those of its only test. Without alone, that test cannot be selected.
+	inSuite, alone func(run []request.Record)
 
 	says         map[string]string         // the test that fails, by the request whose reply is lost; nil: no fault is an attempt
 	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
@@ -76,6 +78,7 @@ func writeLines[T any](path string, values ...T) error {
 type shop struct {
 	world
 	folder   *runfolder.Folder
+	records  []request.Record
 	faults   []check.Fault
 	commands []runfolder.CommandsEntry
 	executed int
@@ -88,7 +91,8 @@ func (w world) start(dir string) (*shop, error) {
 		return nil, err
 	}
 	s := &shop{world: w, folder: folder}
-	records, runs := checklisttest.SuiteRuns(3, append(checklisttest.Shop(), w.more...)...)
+	records, runs := w.suiteRuns(3, w.inSuite)
+	s.records = records
 	if w.says != nil {
 		for _, run := range runs {
 			s.execute(runfolder.Execution{Command: runfolder.SuiteCommand(runfolder.First), From: run.From, To: run.To, Outcome: runfolder.Succeeded})
@@ -112,6 +116,9 @@ func (s *shop) execute(x runfolder.Execution) (number int) {
 
 func (s *shop) carryOut(steps []plan.Step) error {
 	for _, st := range steps {
+		if err := s.runEachTest(st); err != nil {
+			return err
+		}
 		s.faults = checklisttest.Strike(s.faults, st, s.misses)
 		if st.Attempt {
 			s.attempt(s.faults[len(s.faults)-1])

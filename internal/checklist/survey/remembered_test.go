@@ -8,7 +8,6 @@ import (
 	"whitewater/internal/campaign/memory"
 	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/checklist/survey"
-	"whitewater/internal/network/request"
 )
 
 func TestReach_TakesOverWhatOldTestsDo(t *testing.T) {
@@ -40,26 +39,5 @@ func TestReach_TakesOverWhatOldTestsDo(t *testing.T) {
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%s: %v, want %s", name, got, c.want)
 		}
-	}
-}
-
-func TestSurvey_WhatParallelTestsHideByChanceIsNoChange(t *testing.T) {
-	remember := func(alone string, isHidden bool) memory.Suite {
-		records, runs := checklisttest.SuiteRuns(2, recordsOf("o or")...)
-		for n, r := range records {
-			if isHidden && r.To == "pay" {
-				records[n].Call = request.SeveralCalls
-			}
-		}
-		whole := checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs).Survey
-		reach := reachOf(t, alone)
-		now, _ := reach.Complete(whole, memory.Suite{})
-		reach.Untangle(whole)
-		whole.NoteCauses(now.Calls)
-		return now
-	}
-	seen := remember("o or", false)
-	if hidden := remember("o or", true); !seen.Equals(hidden) || !hidden.Equals(seen) {
-		t.Errorf("%v differs from %v", hidden.Calls, seen.Calls)
 	}
 }

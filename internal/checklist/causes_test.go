@@ -1,0 +1,100 @@
+package checklist_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/listed"
+	"whitewater/internal/check"
+	"whitewater/internal/checklist/checklisttest"
+	"whitewater/internal/checklist/survey"
+	"whitewater/internal/network/request"
+	"whitewater/internal/plan"
+	"whitewater/internal/plan/step"
+	"whitewater/internal/runfolder"
+)
+
+// suiteRuns returns the requests of some runs of the suite. The function changes those of each run, and may be nil.
+func (w world) suiteRuns(n int, change func(run []request.Record)) ([]request.Record, []survey.Span) {
+	records, runs := checklisttest.SuiteRuns(n, append(checklisttest.Shop(), w.more...)...)
+	if change != nil {
+		for run := range slices.Chunk(records, len(records)/n) {
+			change(run)
+		}
+	}
+	return records, runs
+}
+
+// runEachTest runs the suite's only test alone, if a step asks for that.
+func (s *shop) runEachTest(st plan.Step) error {
+	const later = int64(2 * time.Hour)
+	load, isLoad := st.Action.(*step.Load)
+	if !isLoad || *load != step.LoadEachTest || s.alone == nil {
+		return nil
+	}
+	records, runs := s.suiteRuns(1, s.alone)
+	for _, r := range records {
+		r.Sent += later
+		r.Ended += later
+		if r.Call != request.NoCall {
+			r.Call += later
+		}
+		s.records = append(s.records, r)
+	}
+	test := runfolder.SingleTest{Name: "shop", From: runs[0].From + later, To: runs[0].To + later, RunsAlone: true}
+	s.commands = append(s.commands, runfolder.CommandsEntry{Selection: &runfolder.Selection{Tests: []runfolder.SingleTest{test}}})
+	return writeLines(s.folder.Path(runfolder.RequestsFile), s.records...)
+}
+
+// callWith returns a call of the tests, followed by the requests that it makes to pay.
+func callWith(name string, requests ...string) [][]request.Record {
+	return [][]request.Record{checklisttest.Connection("clients", "api", name), checklisttest.Connection("api", "pay", requests...)}
+}
+
+// named returns the requests of a run that have a name, so that a test can change them.
+func named(run []request.Record, name string) (all []*request.Record) {
+	for n := range run {
+		if run[n].Name == name {
+			all = append(all, &run[n])
+		}
+	}
+	return all
+}
+
+func asTheyAre([]request.Record) {}
+
+// changedSites returns the sites that a list takes for new or changed, each as "request in call".
+func changedSites(t *testing.T, folder *huntfolder.Folder) (names []string) {
+	t.Helper()
+	for _, e := range wantList(t, folder, check.Pass, listed.Failed).Checklist.Entries {
+		for n, site := range e.Sites {
+			if e.Pasts[n].IsChanged {
+				names = append(names, site.Request+" in "+site.Call)
+			}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(names)))
+}
+
+func TestSince_WhatParallelTestsShowByChanceIsNoChange(t *testing.T) {
+	more := slices.Concat(callWith("POST /renewals", charge), callWith("POST /logins", "POST /audits"))
+	for name, inParallel := range map[string]func(run []request.Record){
+		"a request is hidden": func(run []request.Record) {
+			named(run, receipt)[0].Call = request.SeveralCalls
+		},
+		"a request falls within another call": func(run []request.Record) {
+			charges := named(run, charge)
+			charges[0].Call = request.SeveralCalls
+			charges[1].Call = named(run, "POST /logins")[0].Sent
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			night := world{more: more, inSuite: inParallel, alone: asTheyAre}.onDay(t, 1)
+			if got := changedSites(t, world{more: more, since: night}.onDay(t, 2)); got != nil {
+				t.Errorf("these sites have changed: %q", got)
+			}
+		})
+	}
+}

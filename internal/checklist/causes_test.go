@@ -7,10 +7,12 @@ import (
 
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/memory"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/network/request"
+	"whitewater/internal/network/request/trap"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/step"
 	"whitewater/internal/runfolder"
@@ -96,5 +98,22 @@ func TestSince_WhatParallelTestsShowByChanceIsNoChange(t *testing.T) {
 				t.Errorf("these sites have changed: %q", got)
 			}
 		})
+	}
+}
+
+func TestSince_AJobOfParallelTestsStaysBackgroundWork(t *testing.T) {
+	const flush = "POST /flushes"
+	inParallel := func(run []request.Record) {
+		flushes := named(run, flush)
+		flushes[0].Call = request.NoCall
+		flushes[1].Call = request.SeveralCalls
+	}
+	night := world{more: callWith("POST /logins", flush, flush), inSuite: inParallel, alone: asTheyAre}.onDay(t, 1)
+	calls := night.Memory().Suite.Calls
+	key := memory.KeyOf("api", "pay", flush)
+	asJob := calls[memory.KeyOf(trap.Background)].Causes[key]
+	inCall := calls[memory.KeyOf("POST /logins")].Causes[key]
+	if asJob[0] != 1 || inCall[0] != 0 {
+		t.Errorf("the list remembers the job %v times in the background, and %v times in the call", asJob, inCall)
 	}
 }

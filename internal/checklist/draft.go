@@ -74,7 +74,6 @@ func (r *listRun) withEachTest(folder *runfolder.Folder, selection runfolder.Sel
 	l := r.list
 	if r.surveyed == nil {
 		r.surveyed = &source
-		l.suite = memory.Suite{Calls: source.Survey.Calls()}
 		isPossible := l.draft.template() == "" && source.Survey.HasSites() && !l.isBrief
 		mayPay := suite.IsCheaperAlone(0, l.c.Knowledge.SuiteTime) || source.Survey.IsTangled()
 		if !isPossible || !mayPay {
@@ -111,9 +110,9 @@ func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Command
 	if l.c.Knowledge.SuiteTime < suite.ShortPass && !source.Survey.IsTangled() { // nobody needs advice
 		selection.WhyNot = ""
 	}
-	if source.Reach != nil {
-		source.Reach.Untangle(source.Survey)
-		source.Survey.NoteCauses(l.suite.Calls)
+	if source.Reach == nil {
+		l.suite = memory.Suite{Calls: source.Survey.Calls()}
+	} else {
 		selection.Tests = source.Reach.Tests()
 		l.stored.OneTest = source.Reach.TestTime()
 		l.stored.Tests = l.suite.Names()

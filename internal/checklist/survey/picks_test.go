@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/memory"
 	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/network/request"
@@ -81,7 +82,7 @@ func TestList_PicksTheTestsThatReachASite(t *testing.T) {
 		}
 		source := checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs)
 		source.Reach = reachOf(t, c.alone)
-		source.Reach.Untangle(source.Survey)
+		source.Reach.Complete(source.Survey, memory.Suite{})
 		items, _ := survey.List(source)
 		i := items[slices.IndexFunc(items, func(i listed.Fault) bool { return i.Subject == "POST /charges" })]
 		var got []string

@@ -86,9 +86,9 @@ func (s *Survey) IsTangled() bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(s.routes)), func(u *usage) bool { return slices.ContainsFunc(u.occurrences, isTangled) })
 }
 
-// Untangle gives a survey of parallel tests the calls of the single ones, which can be told apart. If some test cannot run alone,
+// untangle gives a survey of parallel tests the calls of the single tests, which can be told apart. If some test cannot run alone,
 // the sites of the samples stay.
-func (r *Reach) Untangle(s *Survey) {
+func (r *Reach) untangle(s *Survey) {
 	hasAll := !slices.ContainsFunc(r.tests, func(t runfolder.SingleTest) bool { return !t.RunsAlone })
 	isUsual := map[string]bool{"": true}
 	for _, name := range s.calls {
@@ -100,6 +100,7 @@ func (r *Reach) Untangle(s *Survey) {
 		if alone == nil || len(alone.occurrences) == 0 || !slices.ContainsFunc(u.occurrences, isTangled) {
 			continue
 		}
+		u.wasJobInEachRun = s.isJobInEachRun(u)
 		u.occurrences = slices.DeleteFunc(u.occurrences, func(o occurrence) bool { return hasAll || !isTangled(o) })
 		for run := range s.runs {
 			for _, o := range alone.occurrences {

@@ -20,83 +20,7 @@ func (o occurrence) keyAt(one route) memory.Key {
 	return memory.KeyOf(one.from, one.to, one.name, o.isEmpty, o.isEffect, o.isRejected, o.writes)
 }
 
-// Calls returns [memory.Suite.Calls].
-func (s *Survey) Calls() map[memory.Key]memory.Call {
-	if len(s.runs) == 0 {
-		return nil
-	}
-	times := map[string][]int{}
-	for call, name := range s.calls {
-		if times[name] == nil {
-			times[name] = make([]int, len(s.runs))
-		}
-		times[name][s.runAt(call)]++
-	}
-	all := map[memory.Key]memory.Call{memory.KeyOf(trap.Background): {Causes: map[memory.Key]memory.Range{}}}
-	for name, each := range times {
-		c := memory.Call{Causes: map[memory.Key]memory.Range{}}
-		if slices.Min(each) == slices.Max(each) {
-			c.Times = each[0]
-		}
-		if slices.Min(each) > 0 {
-			all[memory.KeyOf(name)] = c
-		}
-	}
-	s.NoteCauses(all)
-	return all
-}
-
-// NoteCauses gives some calls the requests that they cause. After [Reach.Untangle], it replaces what parallel tests have shown by chance.
-// Background work stays that.
-func (s *Survey) NoteCauses(all map[memory.Key]memory.Call) {
-	for key, c := range all {
-		if key != memory.KeyOf(trap.Background) {
-			clear(c.Causes)
-		}
-	}
-	for one, u := range s.routes {
-		if !u.prepares {
-			s.addCauses(all, one, u)
-		}
-	}
-}
-
-// addCauses demands no request of a call that is also background work, and only effects of that work. Others may come from a timer.
-func (s *Survey) addCauses(all map[memory.Key]memory.Call, one route, u *usage) {
-	type callInRun struct {
-		call int64
-		run  int
-	}
-	inCall, most := map[callInRun]int{}, map[string][]int{trap.Background: make([]int, len(s.runs))} // a job can fall within any call
-	jobs := all[memory.KeyOf(trap.Background)].Causes
-	isJob := jobs[one.key()][0] > 0
-	for _, o := range u.occurrences {
-		name := s.nameOf(o.call)
-		if most[name] == nil {
-			most[name] = make([]int, len(s.runs))
-		}
-		at := callInRun{o.call, o.run}
-		inCall[at]++
-		isJob = isJob || o.call == request.NoCall
-		if o.call != request.NoCall || u.matters(o, request.Aim{}) {
-			most[name][o.run] = max(most[name][o.run], min(inCall[at], MostInCall))
-		}
-	}
-	for name, each := range most {
-		times := memory.Range{slices.Min(each), slices.Max(each)}
-		switch {
-		case name == trap.Background && u.effects > 0:
-			times = memory.Range{min(times[0], 1), MostInCall}
-		case name == trap.Background, isJob:
-			times = memory.Range{0, MostInCall}
-		}
-		if c, isUsual := all[memory.KeyOf(name)]; isUsual {
-			c.Causes[one.key()] = times
-		}
-	}
-}
-
-// courses returns those of each run, in the order of their calls. Background work comes first.
+// courses returns the calls of each run in their order, each with its requests. Background work comes first.
 func (s *Survey) courses() [][]memory.Course {
 	requests := make([]map[int64]map[memory.Key]int, len(s.runs)) // by call
 	for run := range requests {
@@ -125,18 +49,26 @@ func (s *Survey) courses() [][]memory.Course {
 
 // Complete compares the tests with those of an earlier list, which may be empty, and takes from there what the skipped ones do. It returns
 // the suite as it is now. If that has changed by more than some tests, the skipped ones may have too, and the reach is of no use.
+// Otherwise a survey of parallel tests is untangled, before its calls are counted.
 func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite, isWhole bool) {
 	r.survey.keepWordsOf(whole)
 	if slices.ContainsFunc(r.tests, runfolder.SingleTest.IsSkipped) {
 		r.survey.numberWordsAfter(earlier)
 	}
+	names := earlier.Names()
+	isRecalled := func(t runfolder.SingleTest) bool { return t.IsSkipped() && slices.Contains(names, t.Name) }
+	if whole.IsTangled() {
+		if slices.ContainsFunc(r.tests, isRecalled) { // parallel tests hide what a call causes
+			return memory.Suite{}, false
+		}
+		r.untangle(whole)
+	}
 	now.Calls = whole.Calls()
 	courses, skipped := r.survey.courses(), map[int]memory.Test{}
-	names := earlier.Names()
 	for n, t := range r.tests {
 		test := memory.Test{Name: t.Name, RunsAlone: t.RunsAlone, Took: time.Duration(t.To - t.From), Courses: courses[n]}
-		if at := slices.Index(names, t.Name); at >= 0 && t.IsSkipped() {
-			test = earlier.Tests[at]
+		if isRecalled(t) {
+			test = earlier.Tests[slices.Index(names, t.Name)]
 			skipped[n] = test
 			courses[n] = test.Courses
 		} else {
@@ -144,8 +76,8 @@ func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite,
 		}
 		now.Tests = append(now.Tests, test)
 	}
-	if len(skipped) > 0 && (whole.IsTangled() || !earlier.ExplainsCallsOf(now)) { // parallel tests hide what a call causes
-		return now, false
+	if len(skipped) > 0 && !earlier.ExplainsCallsOf(now) {
+		return memory.Suite{}, false
 	}
 	r.recall(skipped, whole)
 	r.compareTests(courses)

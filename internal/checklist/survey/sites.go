@@ -45,6 +45,7 @@ func (u *usage) matters(o occurrence, a request.Aim) bool {
 func (s *Survey) FollowCalls(runs []Span) {
 	s.runs = runs
 	s.calls = map[int64]string{}
+	s.times = map[string][]int{}
 	s.reads = map[string]bool{}
 	s.words = map[int64][]int{}
 }
@@ -64,6 +65,7 @@ func (s *Survey) noteCall(one route, u *usage, r request.Record, p request.Purpo
 	}
 	if one.from == selector.Clients {
 		s.calls[r.Sent] = r.Name
+		s.countCall(r.Name, run)
 		s.reads[r.Name] = !p.MayWrite && !p.Commits
 		s.words[r.Sent] = r.Words
 	}
@@ -108,7 +110,7 @@ func (s *Survey) timesByCall(all []occurrence, counts func(occurrence) bool) map
 func (s *Survey) timesInFirst(name string, all []occurrence, counts func(occurrence) bool) (n int) {
 	var first occurrence
 	for _, o := range all {
-		isOfFirst := n == 0 || (o.call == first.call && o.run == first.run) // see [Reach.Untangle]
+		isOfFirst := n == 0 || (o.call == first.call && o.run == first.run) // see [Reach.untangle]
 		if s.calls[o.call] == name && counts(o) && !o.isRejected && isOfFirst {
 			first = o
 			n++

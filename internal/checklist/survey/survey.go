@@ -49,6 +49,8 @@ type usage struct {
 	namesNoData bool    // see [request.Purpose]
 	prepares    bool    // likewise
 
+	wasJobInEachRun bool // [Survey.isJobInEachRun] held before the occurrences were replaced by those of single tests
+
 	occurrences  []occurrence
 	transactions []*transaction // that end with this commit
 	variants     map[request.Names]variant
@@ -119,8 +121,9 @@ type Survey struct {
 
 	runs  []Span           // see FollowCalls
 	calls map[int64]string // the names of their calls, by the time at which they were sent
-	reads map[string]bool  // the names of those that change nothing
-	words map[int64][]int  // of those: see [request.Record]
+	times map[string][]int // how many calls of a name each run has made
+	reads map[string]bool  // the names of the calls that change nothing
+	words map[int64][]int  // the words of each call: see [request.Record]
 	kinds map[int64]traits // likewise; nil until they are needed
 }
 

@@ -1,6 +1,21 @@
 // Package raft runs one member of a cluster: it gives an [whitewater/pkg/raft/engine.Engine] goroutines, the real time and
 // peers. The embedding program supplies storage, a state machine and a transport, each behind a small interface.
 //
+// # Where Figure 2 is
+//
+// The rules of the Raft paper are in [whitewater/pkg/raft/protocol]. These fields and methods of its Node are the boxes of Figure 2:
+//
+//	box                  file                   where
+//	State                node.go, progress.go   hard, log, commitIndex and lastApplied; a leader's progress has next and match
+//	AppendEntries RPC    follower.go            handleAppendEntries, with acceptsLeader and checkAndAppend
+//	RequestVote RPC      vote.go                handleRequestVote, with decideVote
+//	Rules: all servers   node.go, role.go       Committed and Applied; adoptTerm
+//	Rules: followers     node.go, candidate.go  Receive; electionTimedOut
+//	Rules: candidates    candidate.go           startElection and decideCampaign
+//	Rules: leaders       leader.go              lead and Propose
+//	                     leader_replication.go  Replicate and handleAppendEntriesReply
+//	                     leader_commit.go       advanceCommit
+//
 // # In and out
 //
 // [Replica.Propose] appends commands, and [Options.StateMachine] gets them once they are committed. [Replica.Receive]

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/command/hunt"
 	"whitewater/internal/launch"
 )
@@ -35,7 +35,7 @@ func newHuntCommand() *cobra.Command {
 	flags.DurationVar(&f.For, "for", 10*time.Minute, "how long to search, without the time of control runs and shrinking")
 	flags.DurationVar(&f.ShrinkFor, "shrink-for", 5*time.Minute, "the time for all that follows one finding: control runs, shrinking and counting; 0: no shrinking, and no limit for the rest")
 	flags.StringVar(&f.Deadline, "deadline", "", "end the whole command, with shrinking and results, after this duration or at this time (RFC 3339)")
-	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+draw.Choices())
+	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+repertoire.Choices())
 	flags.BoolVar(&f.Control, "control", true, controlUsage)
 	flags.BoolVar(&f.First, "first", false, "end with the first failure")
 	flags.StringArrayVar(&f.Known, "known", nil, "go on past failures whose cause or summary matches this regular expression; can be given several times")

@@ -8,16 +8,16 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 )
 
 // Options of a campaign. It plans to be over by Stop.
 type Options struct {
 	findings.Options
-	Drawer draw.Drawer
+	Drawer repertoire.Repertoire
 
 	For   time.Duration // of search, including that of earlier calls; no run begins that would outlast it by much
 	Least time.Duration // of search that a pass needs if Stop ends the search

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
@@ -44,7 +43,7 @@ func (f *functions) learn(seen *runfolder.Functions) *huntfolder.Functions {
 		return &huntfolder.Functions{Untraced: seen.Untraced}
 	}
 	for _, survey := range seen.Surveys {
-		name := draw.Situation(survey.Step)
+		name := stage.Situation(survey.Step)
 		if f.situations[name] == nil {
 			f.situations[name] = &situation{called: map[string]int{}}
 		}
@@ -77,7 +76,7 @@ func (f *functions) candidates() stage.Functions {
 				continue
 			}
 			for otherName, other := range f.situations {
-				if other != s && draw.IsRole(otherName) {
+				if other != s && stage.IsRole(otherName) {
 					elsewhere = max(elsewhere, other.share(function))
 				}
 			}

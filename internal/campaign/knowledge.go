@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/novelty"
 	"whitewater/internal/check"
@@ -40,7 +39,7 @@ type Knowledge struct {
 	plans     int           // that were drawn, and further rounds
 	SuiteTime time.Duration // the longest of one pass without faults
 
-	effects  map[string]bool // see draw.Known
+	effects  map[string]bool // see Known
 	declared map[string]bool // the keys of properties
 }
 
@@ -186,8 +185,8 @@ func (k *Knowledge) tried(point string) {
 func (k *Knowledge) Timeouts() map[string]time.Duration { return k.requests.timeouts }
 
 // Known returns what the next plan may rely on.
-func (k *Knowledge) Known() draw.Known {
-	return draw.Known{
+func (k *Knowledge) Known() Known {
+	return Known{
 		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
 		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
 		Number: k.plans + 1, Aims: k.requests.aims, Timeouts: k.requests.timeouts, SuiteTime: k.SuiteTime,

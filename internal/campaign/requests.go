@@ -3,7 +3,7 @@ package campaign
 import (
 	"time"
 
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/fault"
@@ -14,9 +14,9 @@ const maxAims = 10_000
 
 // requests is what a hunt knows about the requests between services.
 type requests struct {
-	aims     []draw.Aim
+	aims     []repertoire.Aim
 	index    map[request.Aim]int
-	timeouts map[string]time.Duration // see draw.Known
+	timeouts map[string]time.Duration // see Known
 }
 
 func newRequests() requests {
@@ -27,7 +27,7 @@ func newRequests() requests {
 func (r *requests) learn(aims []request.Aim) (fresh []request.Aim) {
 	for _, a := range aims {
 		if _, known := r.index[a]; !known && len(r.aims) < maxAims {
-			r.index[a], r.aims, fresh = len(r.aims), append(r.aims, draw.Aim{Aim: a}), append(fresh, a)
+			r.index[a], r.aims, fresh = len(r.aims), append(r.aims, repertoire.Aim{Aim: a}), append(fresh, a)
 		}
 	}
 	return fresh

@@ -13,6 +13,7 @@ import (
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/listdriver"
+	"whitewater/internal/checklist/listplan"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
@@ -62,7 +63,7 @@ func (l *List) begin(course *campaign.Course) (_ *listRun, err error) {
 	if l.driver == nil {
 		l.isSurveyed = true
 		l.surveys++
-		r.Plan, err = l.c.Drawer.Around(surveySteps(l.c.Drawer.System), l.draft.template())
+		r.Plan, err = listplan.Around(l.c.Drawer, surveySteps(l.c.Drawer.System), l.draft.template())
 		return r, err
 	}
 	r.copy, err = l.driver.Begin(l.terms())

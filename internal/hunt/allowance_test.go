@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -119,7 +119,7 @@ func TestHunt_AFailureThatTakesThePlaceOfAnotherGetsItsOwnTime(t *testing.T) {
 		runner := &trialtest.Script{}
 		o := optionsWith(newFolder(t, 1, 1), runner)
 		o.For, o.ShrinkFor, o.Control = 10*time.Minute, time.Minute, true
-		o.Drawer.Without, _ = draw.Choose([]string{"kill", "power"})
+		o.Drawer.Without, _ = repertoire.Choose([]string{"kill", "power"})
 		runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
 			isInstrumented := len(s.Plan.Instruments(o.Drawer.System)) > 0
 			isControl := s.Plan.Name == "control"

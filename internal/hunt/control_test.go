@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/hunt"
@@ -20,7 +20,7 @@ func TestHunt_AFailureOfTheInstrumentsIsUnknownAndHidesNoOther(t *testing.T) {
 			t.Helper()
 			ctx, o := scripted(t, folder, script...)
 			o.Control, o.Strategy = control, hunt.Fixed
-			o.Drawer.Without, _ = draw.Choose([]string{kind})
+			o.Drawer.Without, _ = repertoire.Choose([]string{kind})
 			_, _, huntErr := run(ctx, t, o)
 			h, err := campaignview.Read(folder)
 			if huntErr != nil || err != nil || h.Verdict != want {

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
+	"whitewater/internal/hunt/draw"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -89,17 +89,20 @@ func (s *search) draw(seed uint64) (*plan.Plan, error) {
 	defer s.c.Unlock()
 	s.hasDrawn = true
 	if s.strategy == Fixed {
-		return s.c.Drawer.Fixed(seed)
+		return s.drawer().Fixed(seed)
 	}
-	p, err := s.c.Drawer.Plan(seed, s.forPlans())
+	p, err := s.drawer().Plan(seed, s.forPlans())
 	if err == nil {
 		s.c.Knowledge.Aimed(p)
 	}
 	return p, err
 }
 
+// drawer returns that of the next plan or round. The caller holds the lock.
+func (s *search) drawer() draw.Drawer { return draw.Drawer{Repertoire: s.c.Drawer} }
+
 // forPlans returns what the next plan or round may rely on. The caller holds the lock.
-func (s *search) forPlans() draw.Known {
+func (s *search) forPlans() campaign.Known {
 	known := s.c.Knowledge.Known()
 	known.Aims = s.c.Findings.Unblamed(known.Aims)
 	known.InRounds = s.c.HasRounds

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
 	"whitewater/internal/hunt"
@@ -71,7 +71,7 @@ func optionsWith(folder *huntfolder.Folder, runner trial.Runner) options {
 		Folder: folder, Parallel: 1, Trials: trial.New(runner, sys),
 		Report: func(string, string) (string, error) { return "", nil }, Found: func(huntfolder.Failure) {},
 	}
-	return options{Options: campaign.Options{Options: shared, Drawer: draw.Drawer{System: sys}, For: time.Hour}}
+	return options{Options: campaign.Options{Options: shared, Drawer: repertoire.Repertoire{System: sys}, For: time.Hour}}
 }
 
 func run(ctx context.Context, t *testing.T, o options) ([]huntfolder.Run, []huntfolder.Failure, error) {

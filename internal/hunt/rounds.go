@@ -35,7 +35,7 @@ func (s *search) nextRound(r *campaign.Course, folder *runfolder.Folder) *plan.P
 	if shrink.Faults(r.Plan) > 0 && !isWorthIt { // a run without any fault would prove nothing
 		return nil
 	}
-	grown := c.Drawer.Round(r.Plan, r.Run.Seed, s.forPlans())
+	grown := s.drawer().Round(r.Plan, r.Run.Seed, s.forPlans())
 	if grown == nil {
 		return nil
 	}

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
@@ -81,7 +81,7 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 		o.Known = append(o.Known, regexp.MustCompile(pattern))
 	}
 	interrupt := runner.OnRun
-	o.Drawer, o.ShrinkFor = draw.Drawer{System: sys}, time.Hour
+	o.Drawer, o.ShrinkFor = repertoire.Repertoire{System: sys}, time.Hour
 	kinds, _ := o.Drawer.Faults()
 	o.Drawer.Without = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "request" })
 	runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {

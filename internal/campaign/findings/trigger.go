@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
@@ -95,7 +95,7 @@ func exposedServices(sys *system.System) map[string][]string {
 
 // Unblamed returns the aims whose kinds no shrunk failure has. The others would make most runs fail, and so hide further bugs.
 // The caller holds the lock.
-func (k *Keeper) Unblamed(aims []draw.Aim) []draw.Aim {
+func (k *Keeper) Unblamed(aims []repertoire.Aim) []repertoire.Aim {
 	blamed := map[string]bool{}
 	for _, f := range k.failures {
 		for _, t := range f.Triggers {
@@ -107,5 +107,5 @@ func (k *Keeper) Unblamed(aims []draw.Aim) []draw.Aim {
 	if len(blamed) == 0 {
 		return aims
 	}
-	return slices.DeleteFunc(slices.Clone(aims), func(a draw.Aim) bool { return blamed[kindAt(a.Aim)] })
+	return slices.DeleteFunc(slices.Clone(aims), func(a repertoire.Aim) bool { return blamed[kindAt(a.Aim)] })
 }

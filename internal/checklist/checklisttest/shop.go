@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/network/request"
 	"whitewater/internal/network/request/protocols"
 	"whitewater/internal/system"
@@ -22,17 +22,17 @@ roles:
 `
 
 // Drawer returns that of the services api, pay and db, with some values of --faults.
-func Drawer(t testing.TB, faults ...string) draw.Drawer {
+func Drawer(t testing.TB, faults ...string) repertoire.Repertoire {
 	t.Helper()
 	sys, err := system.Parse("shop.yaml", []byte(shop))
 	if err != nil {
 		t.Fatal(err)
 	}
-	without, err := draw.Choose(faults)
+	without, err := repertoire.Choose(faults)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return draw.Drawer{System: sys, Without: without, Asked: draw.Asked(faults)}
+	return repertoire.Repertoire{System: sys, Without: without, Asked: repertoire.Asked(faults)}
 }
 
 // Connection returns requests that have succeeded. Those to db are SQL, and the others HTTP. A name that ends with "?" has found nothing.

@@ -1,7 +1,7 @@
 package checklisttest
 
 import (
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/network/request"
@@ -29,7 +29,7 @@ func SuiteRuns(n int, connections ...[]request.Record) (all []request.Record, ru
 }
 
 // Source surveys some requests. Without runs of a suite, no item of its list is an attempt.
-func Source(d draw.Drawer, records []request.Record, runs []survey.Span) survey.Source {
+func Source(d repertoire.Repertoire, records []request.Record, runs []survey.Span) survey.Source {
 	s := survey.NewSurvey(func(node string) string { return node })
 	s.FollowCalls(runs)
 	for _, r := range records {

@@ -7,6 +7,7 @@ import (
 
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
+	"whitewater/internal/checklist/listplan"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/evidence/attempt"
 	"whitewater/internal/judge"
@@ -119,7 +120,7 @@ func (d *Driver) planOf(tries []*try, timing Timing) (*plan.Plan, error) {
 	case !d.isNewlyWrong(tries[0].task):
 		steps = append(Calm(calmTime), steps...)
 	}
-	p, err := d.o.Drawer.Around(steps, tries[0].Template)
+	p, err := listplan.Around(d.o.Drawer, steps, tries[0].Template)
 	if err == nil && tries[0].NeedsOneClient {
 		p.Load.Clients = 1
 	}

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/trial"
 )
 
 // Options of a driver. All are required.
 type Options struct {
-	Drawer draw.Drawer
+	Drawer repertoire.Repertoire
 	// Copies is how many can run at a time, and BusyCopies how many keep all processors busy.
 	Copies, BusyCopies int
 	TestsPerSuite      int           // so many single tests take as long as the suite

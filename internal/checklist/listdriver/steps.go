@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/suite"
 	"whitewater/internal/network/request"
@@ -220,7 +220,7 @@ func (w *writer) request(a request.Aim) fault.Request {
 
 // lengthOf returns how long an action lasts.
 func (w *writer) lengthOf(a request.Aim) time.Duration {
-	usual := draw.UsualLength(a.Then, cmp.Or(w.timing.Timeouts[a.From], draw.UsualTimeout))
+	usual := repertoire.UsualLength(a.Then, cmp.Or(w.timing.Timeouts[a.From], repertoire.UsualTimeout))
 	switch {
 	case a.Times > 0:
 		return longestSeries

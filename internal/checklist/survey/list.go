@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/selector"
@@ -27,7 +27,7 @@ const Choices = "kill, pause, power, request, stop; at requests: lose, lose-repl
 
 // Source is what a list is made from.
 type Source struct {
-	Drawer    draw.Drawer // says which faults the user allows, and which the system must survive
+	Drawer    repertoire.Repertoire // says which faults the user allows, and which the system must survive
 	Survey    *Survey
 	Reach     *Reach // nil: each attempt runs the whole suite
 	Totals    request.Summary

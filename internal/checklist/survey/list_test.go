@@ -2,15 +2,14 @@ package survey_test
 
 import (
 	"fmt"
+	"pgregory.net/rapid"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
-	"pgregory.net/rapid"
-
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/checklisttest"
 	"whitewater/internal/checklist/survey"
@@ -18,15 +17,15 @@ import (
 )
 
 func surveyOf(records []request.Record) *survey.Survey {
-	return checklisttest.Source(draw.Drawer{}, records, nil).Survey
+	return checklisttest.Source(repertoire.Repertoire{}, records, nil).Survey
 }
 
 // listOf takes all requests for those of the last pass.
-func listOf(d draw.Drawer, records []request.Record) (items []listed.Fault, rare []string) {
+func listOf(d repertoire.Repertoire, records []request.Record) (items []listed.Fault, rare []string) {
 	return survey.List(checklisttest.Source(d, records, nil))
 }
 
-func shopList(d draw.Drawer) []listed.Fault {
+func shopList(d repertoire.Repertoire) []listed.Fault {
 	items, _ := listOf(d, checklisttest.Passes(3, checklisttest.Shop()...))
 	return items
 }
@@ -280,7 +279,7 @@ func TestList_AbortsEachWriteOfATransactionWithoutASuite(t *testing.T) {
 
 func TestChoices_NameAllThatAListTries(t *testing.T) {
 	names := strings.Split(strings.Replace(survey.Choices, "; at requests: ", ", ", 1), ", ")
-	if _, err := draw.Choose(names); err != nil {
+	if _, err := repertoire.Choose(names); err != nil {
 		t.Error(err)
 	}
 	for _, f := range shopList(checklisttest.Drawer(t)) {

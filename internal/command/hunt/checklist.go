@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/memory"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/system"
@@ -23,7 +23,7 @@ func Checklist() *Command {
 }
 
 // checkList refuses a system that cannot have a checklist.
-func (f *Command) checkList(d draw.Drawer, name string) error {
+func (f *Command) checkList(d repertoire.Repertoire, name string) error {
 	other := fmt.Sprintf("%s hunt %s", shell.Program(), name)
 	switch sys := d.System; {
 	case !f.isChecklist || d.HasRounds():

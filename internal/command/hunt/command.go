@@ -2,18 +2,17 @@ package hunt
 
 import (
 	"fmt"
+	"github.com/spf13/pflag"
 	"io"
 	"regexp"
 	"slices"
 	"time"
 
-	"github.com/spf13/pflag"
-
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/findings"
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/checklist/survey"
 	"whitewater/internal/command/maelstrom"
 	"whitewater/internal/hunt"
@@ -39,7 +38,7 @@ type Command struct {
 	Flags  *pflag.FlagSet // the command line, which other commands repeat
 	Stdout io.Writer
 
-	kinds    []string  // the values of --faults, as [draw.Choose] takes them
+	kinds    []string  // the values of --faults, as [repertoire.Choose] takes them
 	named    []string  // those that the user expects in a list
 	end      time.Time // of the whole command; zero: none
 	launcher *launch.Launcher
@@ -54,7 +53,7 @@ const maxJobs = 10_000
 // options checks the flags, and returns the options that follow from them alone.
 func (f *Command) options() (campaign.Options, error) {
 	o := campaign.Options{For: f.For, Options: findings.Options{ShrinkFor: f.ShrinkFor, First: f.First, Control: f.Control, Parallel: f.Parallel}}
-	choices := draw.Choices()
+	choices := repertoire.Choices()
 	if f.isChecklist {
 		choices = survey.Choices
 	}
@@ -62,11 +61,11 @@ func (f *Command) options() (campaign.Options, error) {
 	if err != nil {
 		return o, err
 	}
-	if o.Drawer.Without, err = draw.Choose(f.kinds); err != nil {
+	if o.Drawer.Without, err = repertoire.Choose(f.kinds); err != nil {
 		return o, shell.Usage("--faults: %w: choose from %s; or write a fault as a checklist prints it, such as reply-lost; "+
 			"write -KIND to exclude one, or +KIND to add one", err, choices)
 	}
-	o.Drawer.Asked = draw.Asked(f.kinds)
+	o.Drawer.Asked = repertoire.Asked(f.kinds)
 	if o.Stop, err = f.readDeadline(); err != nil {
 		return o, err
 	}
@@ -102,7 +101,7 @@ func (f *Command) readFaults() error {
 			return shell.Usage("--faults: %w", err)
 		}
 		f.kinds = append(f.kinds, kinds...)
-		f.named = append(f.named, draw.Named(kinds[:1])...)
+		f.named = append(f.named, repertoire.Named(kinds[:1])...)
 	}
 	return nil
 }

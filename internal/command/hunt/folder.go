@@ -13,9 +13,9 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/base/version"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/identity"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/cluster"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
@@ -119,7 +119,7 @@ func (f *Command) place(shard, shards int) {
 }
 
 // openFolder creates the folder of a hunt, or opens it if the same hunt is in it.
-func (f *Command) openFolder(d draw.Drawer, name string) (*huntfolder.Folder, error) {
+func (f *Command) openFolder(d repertoire.Repertoire, name string) (*huntfolder.Folder, error) {
 	m, _, err := f.subject(d.System)
 	if err != nil {
 		return nil, err

@@ -2,14 +2,13 @@ package hunt
 
 import (
 	"cmp"
+	"github.com/spf13/pflag"
 	"os"
 	"strings"
 	"testing"
 
-	"github.com/spf13/pflag"
-
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/launch"
 	"whitewater/internal/system"
 )
@@ -41,7 +40,7 @@ func openIn(t *testing.T, suite string, derive func(*system.System)) (*huntfolde
 	}
 	derive(sys)
 	f.launcher.System = sys
-	return f.openFolder(draw.Drawer{System: sys}, ".")
+	return f.openFolder(repertoire.Repertoire{System: sys}, ".")
 }
 
 func TestOpenFolder_KnowsAHuntByItsFilesAndFlags(t *testing.T) {

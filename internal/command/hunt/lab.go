@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/command/lab"
 	"whitewater/internal/launch/labnode"
@@ -22,12 +22,12 @@ func (f *Command) huntInLab(ctx context.Context, o campaign.Options) (verdict ch
 	return verdict, err
 }
 
-// unfairToLabs returns [draw.Drawer.Unfair] for a lab. The course's tests crash servers, disconnect them, and lose, delay and reorder
+// unfairToLabs returns [repertoire.Repertoire.Unfair] for a lab. The course's tests crash servers, disconnect them, and lose, delay and reorder
 // their messages. A solution may rely on all else, such as its persister, its clock, and a network that delivers no message twice.
 func unfairToLabs() map[string]string {
 	fair := []string{"kill", "partition", "drop", "delay", "reorder"}
 	unfair := map[string]string{}
-	for _, kind := range draw.Kinds() {
+	for _, kind := range repertoire.Kinds() {
 		if !slices.Contains(fair, kind) {
 			unfair[kind] = "the lab's rules have no such fault"
 		}

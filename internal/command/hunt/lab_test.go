@@ -4,7 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign/draw"
+	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/repertoire"
+	"whitewater/internal/hunt/draw"
 	"whitewater/internal/launch"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -16,13 +18,13 @@ func TestUnfairToLabs_LeavesTheFaultsOfTheCourse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := draw.Drawer{System: sys, Unfair: unfairToLabs()}
+	d := repertoire.Repertoire{System: sys, Unfair: unfairToLabs()}
 	want := []string{"delay", "drop", "kill", "partition", "reorder"}
 	if kinds, _ := d.Faults(); !slices.Equal(kinds, want) {
 		t.Errorf("the kinds are %q, want %q", kinds, want)
 	}
 	for seed := range uint64(60) {
-		p, err := d.Plan(seed, draw.Known{})
+		p, err := draw.Drawer{Repertoire: d}.Plan(seed, campaign.Known{})
 		if err != nil {
 			t.Fatal(err)
 		}

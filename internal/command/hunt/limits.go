@@ -10,9 +10,10 @@ import (
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/capacity"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/hunt"
+	"whitewater/internal/hunt/draw"
 )
 
 // ThisHost returns the machine whose limits a hunt follows.
@@ -56,10 +57,10 @@ func (f *Command) inTime(ctx context.Context, c *campaign.Campaign, works []camp
 }
 
 // checkFaults refuses a value of --faults that names a kind which plans cannot have, or that leaves none.
-func (f *Command) checkFaults(d draw.Drawer) error {
+func (f *Command) checkFaults(d repertoire.Repertoire) error {
 	kinds, unavailable := d.Faults()
 	for _, kind := range f.kinds {
-		if why := unavailable[draw.KindNeededBy(kind)]; why != "" {
+		if why := unavailable[repertoire.KindNeededBy(kind)]; why != "" {
 			return shell.Usage("--faults %s is not possible: %s: remove it from the list", kind, why)
 		}
 	}

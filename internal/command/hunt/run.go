@@ -10,8 +10,8 @@ import (
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/draw"
 	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
@@ -59,7 +59,7 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 	if f.launcher, err = launch.New(f.Choices, sys, nil, f.Stdout); err != nil {
 		return "", err
 	}
-	o.Drawer = draw.Drawer{
+	o.Drawer = repertoire.Repertoire{
 		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Drawer.Without, Asked: o.Drawer.Asked,
 		Unfair:  o.Drawer.Unfair,
 		NoDisks: doctor.ProbeDisk(), NoClocks: f.launcher.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.launcher.System),

@@ -45,7 +45,8 @@ func Duration(seconds float64) string {
 	if d < time.Minute {
 		return fmt.Sprintf("%g s", d.Seconds())
 	}
-	if d = d.Round(time.Second); d < time.Hour {
+	d = d.Round(time.Second)
+	if d < time.Hour {
 		return strings.TrimSuffix(fmt.Sprintf("%d min %d s", d/time.Minute, d%time.Minute/time.Second), " 0 s")
 	}
 	d = d.Round(time.Minute)

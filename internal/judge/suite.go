@@ -23,7 +23,7 @@ type userSuite struct {
 	commands *commandLog
 	record   *suite.Record // nil: no experiments were made
 	attempts []attempt.Judged
-	seen     []Sighting // outside of those
+	seen     []FailedTest // outside of those
 }
 
 // review must be called before the run is judged.

@@ -148,7 +148,7 @@ func TestSuite_KeepsTheTimeOutsOfAnEarlierRelease(t *testing.T) {
 	excused := &suite.Record{Study: suite.Study{Calm: []suite.Try{pass}, Complete: true}}
 	repeated := &suite.Record{Study: excused.Study, Repeats: map[string]suite.Repeats{old.Failures[0].Form(): {Missed: 2}}}
 	for record, want := range map[*suite.Record]bool{excused: false, repeated: true} {
-		if u := suiteCourse(t, record, old, pass).suite; Sighting.isWrong(u.seen[0]) != want {
+		if u := suiteCourse(t, record, old, pass).suite; FailedTest.isWrong(u.seen[0]) != want {
 			t.Errorf("%+v: %+v", record, u.seen)
 		}
 	}

@@ -23,7 +23,7 @@ func (u *userSuite) halfDoneIn(x runfolder.Execution) (hits []request.Aim) {
 	return hits
 }
 
-func (u *userSuite) controlOf(s Sighting) suite.Control {
+func (u *userSuite) controlOf(s FailedTest) suite.Control {
 	if u.record == nil {
 		return ""
 	}
@@ -31,13 +31,13 @@ func (u *userSuite) controlOf(s Sighting) suite.Control {
 }
 
 // lacksControl reports whether a control is possible, and could change what a sighting means.
-func (s Sighting) lacksControl() bool {
+func (s FailedTest) lacksControl() bool {
 	isOpen := s.meaning == suite.Wrong || s.meaning == suite.Stopped
 	return isOpen && s.try.Legible && len(s.Hits) > 0 && s.control == ""
 }
 
 // whyWrong ends the headline of a wrong result.
-func (s Sighting) whyWrong() string {
+func (s FailedTest) whyWrong() string {
 	if s.control == suite.Mishandled {
 		return phrase.NeedsTheWork
 	}
@@ -45,7 +45,7 @@ func (s Sighting) whyWrong() string {
 }
 
 // ByControl returns what a control run shows about each of some sightings.
-func ByControl(sightings []Sighting, control *runfolder.Folder) (answers []suite.Control, err error) {
+func ByControl(sightings []FailedTest, control *runfolder.Folder) (answers []suite.Control, err error) {
 	j, err := open(control)
 	if err != nil {
 		return nil, err

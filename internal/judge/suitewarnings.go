@@ -29,7 +29,7 @@ func actsBetween(f check.Fault, from, to int64) bool {
 	return f.From <= to && (f.To == 0 || f.To >= from)
 }
 
-func (u *userSuite) gradeOf(s Sighting) grade {
+func (u *userSuite) gradeOf(s FailedTest) grade {
 	switch {
 	case u.record != nil && s.isWrong():
 		return wrongResult
@@ -39,17 +39,17 @@ func (u *userSuite) gradeOf(s Sighting) grade {
 	return unexplained
 }
 
-func (u *userSuite) gravestFirst() []Sighting {
-	return slices.SortedStableFunc(slices.Values(u.seen), func(a, b Sighting) int { return cmp.Compare(u.gradeOf(b), u.gradeOf(a)) })
+func (u *userSuite) gravestFirst() []FailedTest {
+	return slices.SortedStableFunc(slices.Values(u.seen), func(a, b FailedTest) int { return cmp.Compare(u.gradeOf(b), u.gradeOf(a)) })
 }
 
 // warnings returns the failures of tests that neither fail the run nor are explained: one for each form in each round.
 func (u *userSuite) warnings() (all []runfolder.Warning) {
 	const most = 3 // in a round
-	quoted := map[int][]Sighting{}
+	quoted := map[int][]FailedTest{}
 	for _, s := range u.gravestFirst() {
 		inRound := quoted[s.Round]
-		isSaid := func(other Sighting) bool {
+		isSaid := func(other FailedTest) bool {
 			hasSameLimit := s.limit != "" && s.limit == other.limit && s.meaning == other.meaning
 			return s.isLike(other) || (s.rejection != "" && s.rejection == other.rejection) || hasSameLimit
 		}
@@ -62,7 +62,7 @@ func (u *userSuite) warnings() (all []runfolder.Warning) {
 	return slices.Concat(all, u.newSkips(), u.gapsInReports())
 }
 
-func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {
+func (u *userSuite) warningAbout(s FailedTest) runfolder.Warning {
 	text := fmt.Sprintf("under a fault, %s; %s", s.Failure, u.doubtAbout(s))
 	if s.rejection != "" && s.meaning == suite.Stopped { // the same for each test that meets it
 		text = fmt.Sprintf("under a fault, %s, and a test failed on that; this status blames the client, who will not try again", s.rejection)
@@ -79,7 +79,7 @@ func (u *userSuite) warningAbout(s Sighting) runfolder.Warning {
 }
 
 // doubtAbout says why a sighting is only a warning.
-func (u *userSuite) doubtAbout(s Sighting) string {
+func (u *userSuite) doubtAbout(s FailedTest) string {
 	switch {
 	case s.meaning == suite.Waited:
 		return "it may only have waited too briefly, or its work was lost: check that in an eventually_ command"

@@ -13,8 +13,8 @@ import (
 	"whitewater/internal/runfolder"
 )
 
-// Sighting is a test that has failed under faults, and not for a known harmless reason.
-type Sighting struct {
+// FailedTest is a test that has failed under faults, and not for a known harmless reason.
+type FailedTest struct {
 	suite.Failure
 	Round int
 	// Hits are the requests at which faults have left work half done meanwhile. Without any, it can have no control.
@@ -37,7 +37,7 @@ type Sighting struct {
 }
 
 // Key is equal for sightings that one control settles.
-func (s Sighting) Key() string {
+func (s FailedTest) Key() string {
 	key := fmt.Sprint(s.Form(), " ", s.Hits)
 	if s.Course != "" {
 		key += " " + s.Course
@@ -46,7 +46,7 @@ func (s Sighting) Key() string {
 }
 
 // sightings returns all whose meaning is not expected, in order.
-func (u *userSuite) sightings() (all []Sighting) {
+func (u *userSuite) sightings() (all []FailedTest) {
 	study := u.study()
 	afterPass := true
 	for _, x := range u.commands.suiteTries() {
@@ -54,7 +54,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 			if !x.Kind.Drives() || u.isCalm(x) || IsOfAttempt(u.attempts, plan.FindCommand, x.To) {
 				break
 			}
-			s := Sighting{
+			s := FailedTest{
 				Failure: f, Round: x.Round, Hits: u.halfDoneIn(x),
 				try: x.Seen, afterPass: afterPass, execution: x.Number, fault: u.lastFaultBefore(x.To),
 			}
@@ -80,7 +80,7 @@ func (u *userSuite) sightings() (all []Sighting) {
 }
 
 // wasExcused reports whether an earlier release has taken a failure for a time-out. It repeated all others, and kept no times to compare.
-func (u *userSuite) wasExcused(s Sighting) bool {
+func (u *userSuite) wasExcused(s FailedTest) bool {
 	if u.record == nil || !u.record.Study.Complete || !s.try.IsOfEarlierRelease() {
 		return false
 	}
@@ -89,13 +89,13 @@ func (u *userSuite) wasExcused(s Sighting) bool {
 }
 
 // isWrong reports whether a sighting is a wrong result, as far as the experiments and its control have shown.
-func (s Sighting) isWrong() bool {
+func (s FailedTest) isWrong() bool {
 	return (s.meaning == suite.Wrong && s.control != suite.AlsoClean) || (s.meaning == suite.Stopped && s.control == suite.Mishandled)
 }
 
 // mayHaveOldData reports whether a wrong result has come only after interrupted tries, and no experiment has shown how its test behaves then.
-func (u *userSuite) mayHaveOldData(s Sighting) bool {
-	needsNone := func(other Sighting) bool { return other.afterPass && other.isWrong() && s.isLike(other) }
+func (u *userSuite) mayHaveOldData(s FailedTest) bool {
+	needsNone := func(other FailedTest) bool { return other.afterPass && other.isWrong() && s.isLike(other) }
 	return u.record != nil && u.record.Study.HasMissed(s.Failure) && !slices.ContainsFunc(u.seen, needsNone)
 }
 
@@ -133,7 +133,7 @@ func (u *userSuite) firstStepAfter(when int64) string {
 
 // wrongResultIn returns the wrong result of an execution, and prefers one that has recurred. Only a study can tell that it is one.
 // If the study was cancelled, any sighting may be one that no error has stopped.
-func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found bool) {
+func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong FailedTest, found bool) {
 	if u.record == nil {
 		return wrong, false
 	}
@@ -146,7 +146,7 @@ func (u *userSuite) wrongResultIn(x runfolder.Execution) (wrong Sighting, found 
 	return wrong, found
 }
 
-func (u *userSuite) isConfirmed(s Sighting) bool {
+func (u *userSuite) isConfirmed(s FailedTest) bool {
 	return u.record.Repeats[s.Form()].Confirm(u.record.Study)
 }
 
@@ -234,9 +234,9 @@ func NeedsStudy(result runfolder.Result) (need StudyNeed, needs bool) {
 
 // Questions are what is left to settle in a run that has a study.
 type Questions struct {
-	Wrong        []Sighting  // the first wrong result of each form
-	Uncontrolled []Sighting  // the first sighting of each key that lacks its control
-	Trips        []suite.Try // see possibleTrips
+	Wrong        []FailedTest // the first wrong result of each form
+	Uncontrolled []FailedTest // the first failed test of each key that lacks its control
+	Trips        []suite.Try  // see possibleTrips
 	// HasClearResult means that old data cannot explain one of the wrong results.
 	HasClearResult bool
 }
@@ -251,21 +251,21 @@ func QuestionsOf(folder *runfolder.Folder) (q Questions, err error) {
 		if s.isWrong() && !j.suite.mayHaveOldData(s) && !slices.ContainsFunc(q.Wrong, s.isLike) {
 			q.Wrong = append(q.Wrong, s)
 		}
-		hasKey := func(other Sighting) bool { return other.Key() == s.Key() }
+		hasKey := func(other FailedTest) bool { return other.Key() == s.Key() }
 		if s.lacksControl() && !slices.ContainsFunc(q.Uncontrolled, hasKey) {
 			q.Uncontrolled = append(q.Uncontrolled, s)
 		}
 	}
 	q.Trips = j.suite.possibleTrips()
-	q.HasClearResult = slices.ContainsFunc(j.suite.seen, func(s Sighting) bool { return s.isWrong() && s.afterPass })
+	q.HasClearResult = slices.ContainsFunc(j.suite.seen, func(s FailedTest) bool { return s.isWrong() && s.afterPass })
 	return q, nil
 }
 
-func (s Sighting) isLike(other Sighting) bool { return s.Form() == other.Form() }
+func (s FailedTest) isLike(other FailedTest) bool { return s.Form() == other.Form() }
 
 // recursAs reports whether a sighting in a repeat is this one again. A fault hits the test that runs at that moment, so another test
 // counts too, if only the same half-done work can explain both.
-func (s Sighting) recursAs(again Sighting, study suite.Study) bool {
+func (s FailedTest) recursAs(again FailedTest, study suite.Study) bool {
 	if suite.SameMessage(again.Failure, s.Failure) {
 		return true
 	}
@@ -276,13 +276,13 @@ func (s Sighting) recursAs(again Sighting, study suite.Study) bool {
 
 // TriesUntil returns how many tries a repeat of a run took until a wrong result recurred; 0 if it did not. It counts from the
 // fault after which that had come before, or else from the first, and leaves out other tries that an error may have stopped.
-func TriesUntil(before Sighting, repeat *runfolder.Folder) (tries int, err error) {
+func TriesUntil(before FailedTest, repeat *runfolder.Folder) (tries int, err error) {
 	j, err := open(repeat)
 	if err != nil {
 		return 0, err
 	}
 	study := j.suite.study()
-	at := slices.IndexFunc(j.suite.seen, func(s Sighting) bool { return before.recursAs(s, study) })
+	at := slices.IndexFunc(j.suite.seen, func(s FailedTest) bool { return before.recursAs(s, study) })
 	if at < 0 {
 		return 0, nil
 	}

@@ -53,7 +53,7 @@ func (q *inquiry) failCleanly(ctx context.Context) error {
 }
 
 // cleanPlan returns the rounds of some sightings, as far as they had got. Their faults at requests leave no work half done.
-func cleanPlan(p *plan.Plan, sightings []judge.Sighting) (*plan.Plan, error) {
+func cleanPlan(p *plan.Plan, sightings []judge.FailedTest) (*plan.Plan, error) {
 	clean, err := p.Checked() // a deep copy
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func cleanPlan(p *plan.Plan, sightings []judge.Sighting) (*plan.Plan, error) {
 	clean.BestEffort = true // a later step may find nothing to heal
 	clean.KeepGoing = false
 	rounds := plan.Rounds(clean)
-	isBeyond := func(s judge.Sighting) bool { return s.Round >= len(rounds) }
+	isBeyond := func(s judge.FailedTest) bool { return s.Round >= len(rounds) }
 	if slices.ContainsFunc(sightings, isBeyond) || plan.HasStep(clean, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
 		return clean.Checked()
 	}

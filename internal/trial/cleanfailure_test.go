@@ -23,7 +23,7 @@ timeline:
 	if err != nil {
 		t.Fatal(err)
 	}
-	clean, err := cleanPlan(p, []judge.Sighting{{Round: 0}, {Round: 2}})
+	clean, err := cleanPlan(p, []judge.FailedTest{{Round: 0}, {Round: 2}})
 	if err != nil {
 		t.Fatal(err)
 	}

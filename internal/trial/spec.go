@@ -52,7 +52,7 @@ type Experiment struct {
 	suite.Scope
 
 	// Seek has the wrong results for which the run is searched. Study says which results are wrong.
-	Seek  []judge.Sighting
+	Seek  []judge.FailedTest
 	Study suite.Study
 	// IsControl makes the run the control of these results, instead of a repeat.
 	IsControl bool
@@ -63,12 +63,12 @@ type Outcome struct {
 	Result       runfolder.Result
 	RefusedCalls []string // the system calls that the harness has refused the nodes
 
-	NeedsStudy     bool             // see [judge.NeedsStudy]
-	Need           judge.StudyNeed  // likewise
-	Wrong          []judge.Sighting // only from [Runner.Rejudge]: see [judge.Questions]
-	Uncontrolled   []judge.Sighting // likewise
-	Trips          []suite.Try      // likewise
-	HasClearResult bool             // likewise
+	NeedsStudy     bool               // see [judge.NeedsStudy]
+	Need           judge.StudyNeed    // likewise
+	Wrong          []judge.FailedTest // only from [Runner.Rejudge]: see [judge.Questions]
+	Uncontrolled   []judge.FailedTest // likewise
+	Trips          []suite.Try        // likewise
+	HasClearResult bool               // likewise
 
 	Study    suite.Study     // of a study
 	Tries    []int           // for each of Experiment.Seek: see [judge.TriesUntil]

@@ -58,7 +58,7 @@ func (f *failingSuite) rejudge(record suite.Record) trial.Outcome {
 }
 
 func (f *failingSuite) judge(record suite.Record) trial.Outcome {
-	wrong := judge.Sighting{Failure: suite.Failure{Test: "test_once", Assertion: "assert 2 == 1"}}
+	wrong := judge.FailedTest{Failure: suite.Failure{Test: "test_once", Assertion: "assert 2 == 1"}}
 	switch {
 	case !record.Study.Complete:
 		return letters()['n']
@@ -68,7 +68,7 @@ func (f *failingSuite) judge(record suite.Record) trial.Outcome {
 		return letters()['f']
 	}
 	outcome := letters()['n']
-	outcome.Wrong = []judge.Sighting{wrong}
+	outcome.Wrong = []judge.FailedTest{wrong}
 	if f.control != "" && record.Controls[wrong.Key()] == "" {
 		outcome.Uncontrolled = outcome.Wrong
 	}

@@ -31,8 +31,8 @@ func (q *inquiry) repeatWrongResults(ctx context.Context) error {
 		record.Repeats[w.Form()] = k.confirmed[w.Form()]
 	}
 	k.mu.Unlock()
-	isOpen := func(w judge.Sighting) bool { return !record.Repeats[w.Form()].AreEnough(record.Study) }
-	isConfirmed := func(w judge.Sighting) bool { return record.Repeats[w.Form()].Confirm(record.Study) }
+	isOpen := func(w judge.FailedTest) bool { return !record.Repeats[w.Form()].AreEnough(record.Study) }
+	isConfirmed := func(w judge.FailedTest) bool { return record.Repeats[w.Form()].Confirm(record.Study) }
 	for n := 1; slices.ContainsFunc(wrong, isOpen) && !slices.ContainsFunc(wrong, isConfirmed) && ctx.Err() == nil; n++ {
 		next := wrong[slices.IndexFunc(wrong, isOpen)]
 		purpose := fmt.Sprintf("repeat %d, to see whether a test gets its wrong result again", n)
@@ -68,12 +68,12 @@ func (q *inquiry) turnFor(form string) *sync.Mutex {
 	return k.repeating[form]
 }
 
-func inRound(all []judge.Sighting, round int) []judge.Sighting {
-	return slices.DeleteFunc(slices.Clone(all), func(s judge.Sighting) bool { return s.Round != round })
+func inRound(all []judge.FailedTest, round int) []judge.FailedTest {
+	return slices.DeleteFunc(slices.Clone(all), func(s judge.FailedTest) bool { return s.Round != round })
 }
 
 // roundsFor returns the part of a round in which its wrong results came, and after a miss all rounds up to it.
-func roundsFor(p *plan.Plan, wrong []judge.Sighting, earlier suite.Repeats) *plan.Plan {
+func roundsFor(p *plan.Plan, wrong []judge.FailedTest, earlier suite.Repeats) *plan.Plan {
 	w := wrong[len(wrong)-1]
 	if w.Round >= len(plan.Rounds(p)) || plan.HasStep(p, func(st *plan.Step) bool { return st.Repeat != nil }) { // checkpoints were repeated
 		return p

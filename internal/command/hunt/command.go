@@ -2,11 +2,12 @@ package hunt
 
 import (
 	"fmt"
-	"github.com/spf13/pflag"
 	"io"
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/spf13/pflag"
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"

@@ -2,10 +2,11 @@ package hunt
 
 import (
 	"cmp"
-	"github.com/spf13/pflag"
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/spf13/pflag"
 
 	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/repertoire"

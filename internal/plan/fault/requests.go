@@ -90,7 +90,7 @@ func (all *Requests) Do(ctx context.Context, s *stage.Stage, st stage.Step) ([]s
 	for i := range rules {
 		rules[i].AtOnce = s.Armed != nil
 	}
-	c := &course{Requests: all, stage: s, step: st, set: s.Cluster.LAN().Trap().Arm(rules)}
+	c := &armedStep{Requests: all, stage: s, step: st, set: s.Cluster.LAN().Trap().Arm(rules)}
 	if s.Armed != nil {
 		c.over = s.Armed(c.set)
 	}

@@ -41,8 +41,8 @@ type Attempts struct {
 	isStuck    bool // the suite has not passed within the time for recovery
 }
 
-// course is one attempt while it is made.
-type course struct {
+// liveAttempt is one attempt while it is made.
+type liveAttempt struct {
 	*Attempts
 	step   *plan.Step
 	record attempt.Record
@@ -71,7 +71,7 @@ func (a *Attempts) Rest(ctx context.Context) error {
 
 // Make makes the attempt of a step, after Rest.
 func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, error) {
-	c := &course{Attempts: a, step: st, baseline: a.whole}
+	c := &liveAttempt{Attempts: a, step: st, baseline: a.whole}
 	c.record = attempt.Record{Step: st.Name, From: record.Monotonic(), Action: requestOf(st).Then}
 	c.record.HasJobs = a.Recorder.holds(func(*attempt.Traffic) bool { return a.whole.HasBackground() })
 	a.isStuck = a.isStuck && !a.Recorder.hasPassed()
@@ -91,7 +91,7 @@ func (a *Attempts) Make(ctx context.Context, st *plan.Step) (attempt.Outcome, er
 	return outcome, err
 }
 
-func (c *course) makeRuns(ctx context.Context) error {
+func (c *liveAttempt) makeRuns(ctx context.Context) error {
 	v := c.decide()
 	for ; v.Needs != "" && !c.isStuck; v = c.decide() {
 		if len(c.record.Runs) > 0 && !c.awaitPass(ctx, c.Recovery) {
@@ -108,7 +108,7 @@ func (c *course) makeRuns(ctx context.Context) error {
 	return nil
 }
 
-func (c *course) decide() attempt.Verdict {
+func (c *liveAttempt) decide() attempt.Verdict {
 	v := c.record.Decide(c.calm)
 	made := c.calmRuns[c.record.Test] + len(c.record.CalmTries())
 	isOnTheWire := v.Run.Rejection != "" && v.Run.Evidence.Call != "" // the very call that was hit has got another answer
@@ -120,7 +120,7 @@ func (c *course) decide() attempt.Verdict {
 }
 
 // awaitPass repeats the suite without a fault until it has passed, for some time and at least a few times.
-func (c *course) awaitPass(ctx context.Context, within time.Duration) bool {
+func (c *liveAttempt) awaitPass(ctx context.Context, within time.Duration) bool {
 	deadline := time.Now().Add(within)
 	for tries := 0; !c.Recorder.hasPassed(); tries++ {
 		isOver := tries >= suite.DecidingFailures && time.Now().After(deadline)
@@ -132,23 +132,23 @@ func (c *course) awaitPass(ctx context.Context, within time.Duration) bool {
 	return true
 }
 
-func (c *course) runCalmly(ctx context.Context, role attempt.Role) {
+func (c *liveAttempt) runCalmly(ctx context.Context, role attempt.Role) {
 	c.record.Runs = append(c.record.Runs, c.runSuite(ctx, role))
 	c.awaitJobs(ctx, usualTail)
 }
 
-func (c *course) runSuite(ctx context.Context, role attempt.Role) attempt.Run {
+func (c *liveAttempt) runSuite(ctx context.Context, role attempt.Role) attempt.Run {
 	afterPass := c.Recorder.hasPassed()
 	x := c.Commands.RunTest(ctx, c.record.Test)
 	return attempt.Run{Role: role, Execution: x.Number, Try: x.Seen, Passed: x.Outcome == runfolder.Succeeded, AfterPass: afterPass}
 }
 
 // awaitJobs waits until the background work of the last run is done.
-func (c *course) awaitJobs(ctx context.Context, within time.Duration) {
+func (c *liveAttempt) awaitJobs(ctx context.Context, within time.Duration) {
 	await(ctx, within, c.areJobsDone)
 }
 
-func (c *course) areJobsDone() bool {
+func (c *liveAttempt) areJobsDone() bool {
 	return c.Recorder.holds(func(t *attempt.Traffic) bool { return len(c.baseline.Missing(t)) == 0 })
 }
 

@@ -17,7 +17,7 @@ import (
 )
 
 // makeRun makes the run that a verdict needs.
-func (c *course) makeRun(ctx context.Context, v attempt.Verdict) error {
+func (c *liveAttempt) makeRun(ctx context.Context, v attempt.Verdict) error {
 	switch v.Needs {
 	case attempt.Calm:
 		c.runCalmly(ctx, v.Needs)
@@ -39,12 +39,12 @@ func (c *course) makeRun(ctx context.Context, v attempt.Verdict) error {
 }
 
 // control returns a step that picks the same nodes as that of the attempt.
-func (c *course) control(role attempt.Role, action stage.Action) *plan.Step {
+func (c *liveAttempt) control(role attempt.Role, action stage.Action) *plan.Step {
 	return &plan.Step{Name: c.step.Name + "-" + string(role), ID: c.step.Seed(), Within: c.step.Within, Action: action}
 }
 
 // controlWith returns a control with another fault at the same request.
-func (c *course) controlWith(role attempt.Role, r fault.Request) *plan.Step {
+func (c *liveAttempt) controlWith(role attempt.Role, r fault.Request) *plan.Step {
 	each := []fault.Request{r}
 	for _, other := range fault.RequestsOf(c.step.Action) {
 		if other.Name != r.Name {
@@ -55,7 +55,7 @@ func (c *course) controlWith(role attempt.Role, r fault.Request) *plan.Step {
 }
 
 // delay returns the action that only waits where the fault acts.
-func (c *course) delay() request.Action {
+func (c *liveAttempt) delay() request.Action {
 	if c.record.Action.AtReply() {
 		return request.HoldReply
 	}
@@ -68,7 +68,7 @@ func atCall(name string, nth int, then request.Action) *fault.Request {
 
 // runStalled stops all background work at the moment of the fault. It goes on when the tests have had as long as under the fault, and the
 // one that waited has given up: an earlier end would let a retry through, and that test would see its effect twice.
-func (c *course) runStalled(ctx context.Context, isJob bool) error {
+func (c *liveAttempt) runStalled(ctx context.Context, isJob bool) error {
 	s, endStall, err := c.beginStalled(ctx, isJob)
 	enough := record.Monotonic() + int64(c.lasted)
 	hasGoneOn := func(t *attempt.Traffic) bool { return t.HasWrittenSince(enough) }
@@ -82,7 +82,7 @@ func (c *course) runStalled(ctx context.Context, isJob bool) error {
 }
 
 // beginStalled starts the suite, and returns when background work has been stopped where the fault would act.
-func (c *course) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end func() error, err error) {
+func (c *liveAttempt) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end func() error, err error) {
 	r := requestOf(c.step)
 	isFromStart := actsAtRest(c.step) || r.Times > 0 // a series may have begun in an earlier run
 	if r.Then != "" && !isFromStart {
@@ -101,7 +101,7 @@ func (c *course) beginStalled(ctx context.Context, isJob bool) (s *suiteRun, end
 }
 
 // beginStalledAt holds the request of the fault, too, unless a call waits for it.
-func (c *course) beginStalledAt(ctx context.Context, r fault.Request, isJob bool) (s *suiteRun, end func() error, err error) {
+func (c *liveAttempt) beginStalledAt(ctx context.Context, r fault.Request, isJob bool) (s *suiteRun, end func() error, err error) {
 	r.Then = c.delay()
 	r.For = 0
 	hold := c.controlWith(attempt.Stalled, r)

@@ -49,7 +49,7 @@ func actsAtRest(st *plan.Step) bool {
 }
 
 // runWithFault runs the suite once under the fault of a step.
-func (c *course) runWithFault(ctx context.Context, role attempt.Role, st *plan.Step) (err error) {
+func (c *liveAttempt) runWithFault(ctx context.Context, role attempt.Role, st *plan.Step) (err error) {
 	var s *suiteRun
 	switch {
 	case actsAtRest(st):
@@ -70,7 +70,7 @@ func (c *course) runWithFault(ctx context.Context, role attempt.Role, st *plan.S
 }
 
 // begin starts the suite. "then" follows it, before the run counts as over.
-func (c *course) begin(ctx context.Context, role attempt.Role, then func(*suiteRun)) *suiteRun {
+func (c *liveAttempt) begin(ctx context.Context, role attempt.Role, then func(*suiteRun)) *suiteRun {
 	s := &suiteRun{over: make(chan struct{})}
 	c.Recorder.BeginSuite() // nobody must see the calls of the run before
 	go func() {
@@ -82,7 +82,7 @@ func (c *course) begin(ctx context.Context, role attempt.Role, then func(*suiteR
 	return s
 }
 
-func (c *course) runAfter(ctx context.Context, role attempt.Role, st *plan.Step) (*suiteRun, error) {
+func (c *liveAttempt) runAfter(ctx context.Context, role attempt.Role, st *plan.Step) (*suiteRun, error) {
 	if requestOf(st).Then.WhileIdle() {
 		_ = sleep.For(ctx, request.LongIdle+request.LongIdle/5)
 	}
@@ -92,7 +92,7 @@ func (c *course) runAfter(ctx context.Context, role attempt.Role, st *plan.Step)
 	return s, err
 }
 
-func (c *course) awaitMiddle(ctx context.Context, s *suiteRun) {
+func (c *liveAttempt) awaitMiddle(ctx context.Context, s *suiteRun) {
 	isHalfDone := func(t *attempt.Traffic) bool { return 2*t.Calls() >= c.baseline.Calls() }
 	for !s.isOver() && !c.Recorder.holds(isHalfDone) {
 		if sleep.For(ctx, lookPause) != nil {
@@ -102,7 +102,7 @@ func (c *course) awaitMiddle(ctx context.Context, s *suiteRun) {
 }
 
 // makeAndEnd returns when the fault of a step began; 0 if it did not.
-func (c *course) makeAndEnd(ctx context.Context, st *plan.Step) (began int64, err error) {
+func (c *liveAttempt) makeAndEnd(ctx context.Context, st *plan.Step) (began int64, err error) {
 	began = record.Monotonic()
 	made, err := c.Faults.Do(ctx, st, nil)
 	if err != nil || len(made) == 0 || (made[0].Request == nil && requestOf(st).Then != "") {
@@ -115,7 +115,7 @@ func (c *course) makeAndEnd(ctx context.Context, st *plan.Step) (began int64, er
 }
 
 // end ends the fault of a step, unless that has ended by itself.
-func (c *course) end(ctx context.Context, st *plan.Step) error {
+func (c *liveAttempt) end(ctx context.Context, st *plan.Step) error {
 	if !c.Faults.IsOpen(st.Name) {
 		return nil
 	}
@@ -124,7 +124,7 @@ func (c *course) end(ctx context.Context, st *plan.Step) error {
 }
 
 // beginArmed starts the suite as soon as the step waits for its request, and "prepare" has returned. It returns when the step has ended.
-func (c *course) beginArmed(ctx context.Context, role attempt.Role, st *plan.Step, prepare func(*trap.Set)) (s *suiteRun, err error) {
+func (c *liveAttempt) beginArmed(ctx context.Context, role attempt.Role, st *plan.Step, prepare func(*trap.Set)) (s *suiteRun, err error) {
 	var armed *trap.Set
 	_, err = c.Faults.Do(ctx, st, func(set *trap.Set) <-chan struct{} {
 		armed = set
@@ -153,7 +153,7 @@ func strikeOf(set *trap.Set) *trap.Strike {
 }
 
 // awaitStrike gives the background work of a run its time to meet the fault. It repeats the suite until a series is spent.
-func (c *course) awaitStrike(ctx context.Context, s *suiteRun, set *trap.Set) {
+func (c *liveAttempt) awaitStrike(ctx context.Context, s *suiteRun, set *trap.Set) {
 	hasStruck := func() bool { return strikeOf(set) != nil }
 	await(ctx, c.Recovery, func() bool { return hasStruck() || c.areJobsDone() })
 	if !trap.NamesCall(requestOf(c.step).Call) { // a job may end with a read, or be started by a timer
@@ -169,13 +169,13 @@ func (c *course) awaitStrike(ctx context.Context, s *suiteRun, set *trap.Set) {
 	}
 }
 
-func (c *course) factsOf(hit request.Hit, struck int64) (f attempt.Facts) {
+func (c *liveAttempt) factsOf(hit request.Hit, struck int64) (f attempt.Facts) {
 	c.Recorder.look(func(t *attempt.Traffic) { f = c.baseline.Compare(t, hit, struck) })
 	return f
 }
 
 // conclude records a run that is over. If a test has failed without an error, its work gets the whole time for recovery.
-func (c *course) conclude(ctx context.Context, s *suiteRun) {
+func (c *liveAttempt) conclude(ctx context.Context, s *suiteRun) {
 	var hit request.Hit
 	s.Hit = s.struck != 0
 	if s.strike != nil {

@@ -21,7 +21,7 @@ const addCommand = "give --one-test a command that runs only the test $WHITEWATE
 // RunEachTest runs each test alone, after Rest, and records which can. A checklist learns from their requests which test reaches which site.
 // A second call runs those that the first has skipped.
 func (a *Attempts) RunEachTest(ctx context.Context) error {
-	c := &course{Attempts: a, baseline: a.whole}
+	c := &liveAttempt{Attempts: a, baseline: a.whole}
 	s := c.runEach(ctx)
 	if c.hasLeftovers {
 		c.runCalmly(ctx, attempt.Recovery)
@@ -36,7 +36,7 @@ func (a *Attempts) RunEachTest(ctx context.Context) error {
 	return ctx.Err()
 }
 
-func (c *course) runEach(ctx context.Context) (s runfolder.Selection) {
+func (c *liveAttempt) runEach(ctx context.Context) (s runfolder.Selection) {
 	selector := c.Commands.Selector(ctx)
 	switch {
 	case !c.Recorder.holds(func(*attempt.Traffic) bool { return c.whole.HasReadableCall() }):
@@ -89,7 +89,7 @@ func whyNot(x runfolder.Execution, isAlone bool) string {
 }
 
 // chooseTest narrows the attempt to the test of its step, if that passes alone on this system.
-func (c *course) chooseTest(ctx context.Context) {
+func (c *liveAttempt) chooseTest(ctx context.Context) {
 	test := c.step.Test
 	if test == "" || c.isStuck || c.needsSuite[test] || !c.Commands.CanSelect(ctx, test) {
 		return
@@ -107,7 +107,7 @@ func (c *course) chooseTest(ctx context.Context) {
 }
 
 // learnTest runs the test of the attempt without a fault, for its baseline.
-func (c *course) learnTest(ctx context.Context) {
+func (c *liveAttempt) learnTest(ctx context.Context) {
 	c.runCalmly(ctx, attempt.Recovery)
 	hasPassed := c.awaitPass(ctx, 0)
 	last := &c.record.Runs[len(c.record.Runs)-1]
@@ -119,7 +119,7 @@ func (c *course) learnTest(ctx context.Context) {
 }
 
 // recoverWithSuite takes an attempt whose test has not passed again. It may only need another test to tidy up after it.
-func (c *course) recoverWithSuite(ctx context.Context) {
+func (c *liveAttempt) recoverWithSuite(ctx context.Context) {
 	if last := c.record.Runs[len(c.record.Runs)-1]; !last.Try.HasFailed() && last.Try.Slowest > c.Recovery { // a call hangs, and so would the suite
 		c.isStuck = true
 		return

@@ -20,8 +20,8 @@ import (
 // strikePoll is the time between two looks at the strikes. A request waits in the switch until its node has been killed or paused.
 const strikePoll = 10 * time.Millisecond
 
-// course is a step with faults at requests while it runs. Each strike becomes an entry of the ledger.
-type course struct {
+// armedStep is a step with faults at requests while it runs. Each strike becomes an entry of the ledger.
+type armedStep struct {
 	*Requests
 	stage   *stage.Stage
 	step    stage.Step
@@ -31,28 +31,28 @@ type course struct {
 	open    []*stage.Entry  // of those on the wire that will end by themselves
 }
 
-func (c *course) follow(ctx context.Context) error {
+func (a *armedStep) follow(ctx context.Context) error {
 	began := time.Now()
 	for active, closed := began, false; ; {
-		if closed = closed || c.isOver(active) || c.Limit > 0 && time.Since(began) >= time.Duration(c.Limit); closed {
-			c.set.Close()
+		if closed = closed || a.isOver(active) || a.Limit > 0 && time.Since(began) >= time.Duration(a.Limit); closed {
+			a.set.Close()
 		}
-		if c.awaitsIdle() {
-			lan.OfferIdle(c.stage.Cluster.LAN())
+		if a.awaitsIdle() {
+			lan.OfferIdle(a.stage.Cluster.LAN())
 		}
-		for _, k := range c.set.Strikes()[c.entered:] {
-			if err := c.enter(ctx, k); err != nil {
+		for _, k := range a.set.Strikes()[a.entered:] {
+			if err := a.enter(ctx, k); err != nil {
 				return err
 			}
 			active = time.Now()
 		}
-		if err := c.closeEnded(ctx); err != nil {
+		if err := a.closeEnded(ctx); err != nil {
 			return err
 		}
-		if len(c.open) > 0 || c.awaitsUse() {
+		if len(a.open) > 0 || a.awaitsUse() {
 			active = time.Now()
-		} else if closed || c.entered == len(c.Each) {
-			c.set.Close()
+		} else if closed || a.entered == len(a.Each) {
+			a.set.Close()
 			return nil
 		}
 		if err := sleep.For(ctx, strikePoll); err != nil {
@@ -62,45 +62,45 @@ func (c *course) follow(ctx context.Context) error {
 }
 
 // isOver reports whether no further request is waited for.
-func (c *course) isOver(active time.Time) bool {
+func (a *armedStep) isOver(active time.Time) bool {
 	select {
-	case <-c.over:
+	case <-a.over:
 		return true
 	default:
-		return c.over == nil && time.Since(active) >= c.step.Within
+		return a.over == nil && time.Since(active) >= a.step.Within
 	}
 }
 
-func (c *course) awaitsIdle() bool {
-	return slices.ContainsFunc(c.Each, func(r Request) bool { return r.Then.WhileIdle() })
+func (a *armedStep) awaitsIdle() bool {
+	return slices.ContainsFunc(a.Each, func(r Request) bool { return r.Then.WhileIdle() })
 }
 
 // awaitsUse reports whether a connection has just been forgotten, and no data has vanished on it yet.
-func (c *course) awaitsUse() bool {
+func (a *armedStep) awaitsUse() bool {
 	const patience = 2 * time.Second
-	return slices.ContainsFunc(c.set.Strikes(), func(k *trap.Strike) bool {
+	return slices.ContainsFunc(a.set.Strikes(), func(k *trap.Strike) bool {
 		return k.Then == request.Forget && k.Hits() == 0 && time.Duration(record.Monotonic()-k.At) < patience
 	})
 }
 
-func (c *course) enter(ctx context.Context, k *trap.Strike) error {
-	c.entered++
-	r := &c.Each[k.Hit().Rule]
+func (a *armedStep) enter(ctx context.Context, k *trap.Strike) error {
+	a.entered++
+	r := &a.Each[k.Hit().Rule]
 	if r.Then.Halts() {
-		return c.halt(ctx, r, k)
+		return a.halt(ctx, r, k)
 	}
-	e, err := c.stage.Begin(ctx, struck{r, k}, c.step, stage.Target{Text: r.String()})
+	e, err := a.stage.Begin(ctx, struck{r, k}, a.step, stage.Target{Text: r.String()})
 	if err == nil && !r.needsHeal() {
-		c.open = append(c.open, e)
+		a.open = append(a.open, e)
 	}
 	return err
 }
 
-func (c *course) closeEnded(ctx context.Context) (err error) {
-	c.open = slices.DeleteFunc(c.open, func(e *stage.Entry) bool {
+func (a *armedStep) closeEnded(ctx context.Context) (err error) {
+	a.open = slices.DeleteFunc(a.open, func(e *stage.Entry) bool {
 		over := e.Action.(struck).strike.Ended() != 0
 		if over {
-			err = cmp.Or(err, c.stage.Heal(ctx, e))
+			err = cmp.Or(err, a.stage.Heal(ctx, e))
 		}
 		return over
 	})
@@ -108,9 +108,9 @@ func (c *course) closeEnded(ctx context.Context) (err error) {
 }
 
 // halt kills or pauses a node as the usual steps do, so that the checks need not know about requests.
-func (c *course) halt(ctx context.Context, r *Request, k *trap.Strike) error {
+func (a *armedStep) halt(ctx context.Context, r *Request, k *trap.Strike) error {
 	defer k.End()
-	s, st, hit := c.stage, c.step, hitOf(c.stage.System, k)
+	s, st, hit := a.stage, a.step, hitOf(a.stage.System, k)
 	node := stage.On(r.Then.Victim(hit.Caller, hit.Callee))
 	var f stage.Fault = &Pause{Targeted: node}
 	if r.Then.Kills() {

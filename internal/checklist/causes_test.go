@@ -117,3 +117,65 @@ func TestSince_AJobOfParallelTestsStaysBackgroundWork(t *testing.T) {
 		t.Errorf("the list remembers the job %v times in the background, and %v times in the call", asJob, inCall)
 	}
 }
+
+func TestSince_AJobThatRacesWithACallDoesNotChangeIt(t *testing.T) {
+	const flush, audit, login, renewal = "POST /flushes", "POST /audits", "POST /logins", "POST /renewals"
+	firstAsJob := func(run []request.Record) { named(run, flush)[0].Call = request.NoCall }
+	allAsJobs := func(run []request.Record) {
+		for _, r := range named(run, flush) {
+			r.Call = request.NoCall
+		}
+	}
+	inNone := slices.Concat(callWith(login, audit), callWith(renewal, audit))
+	inLogin := slices.Concat(callWith(login, audit, flush), callWith(renewal, audit))
+	inRenewal := slices.Concat(callWith(login, audit), callWith(renewal, audit, flush))
+	inBoth := slices.Concat(callWith(login, audit, flush), callWith(renewal, audit, flush))
+	between := world{more: inLogin, inSuite: allAsJobs}
+	for name, c := range map[string]struct {
+		one, other world
+		changed    []string // the calls whose other sites change
+	}{
+		"it falls within the call before it": {between, world{more: inLogin}, nil},
+		"it falls within the call after it":  {between, world{more: inRenewal}, nil},
+		"one of two falls within a call":     {world{more: inBoth, inSuite: firstAsJob}, world{more: inBoth, inSuite: allAsJobs}, nil},
+		"a call makes a new request":         {world{more: inNone}, world{more: inLogin}, []string{login}},
+		"two calls have made it":             {world{more: inBoth}, world{more: inBoth, inSuite: allAsJobs}, []string{login, renewal}},
+		"a distant call has made it": {
+			world{more: inRenewal},
+			world{more: slices.Concat([][]request.Record{checklisttest.Connection("api", "pay", flush)}, inNone), inSuite: allAsJobs},
+			[]string{renewal},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for _, days := range [][2]world{{c.one, c.other}, {c.other, c.one}} {
+				first, second := days[0].briefly(), days[1].briefly()
+				second.since = first.onDay(t, 1)
+				sites := changedSites(t, second.onDay(t, 2))
+				for _, call := range []string{login, renewal} {
+					if slices.Contains(sites, audit+" in "+call) != slices.Contains(c.changed, call) {
+						t.Errorf("%q have changed, want the sites of %q", sites, c.changed)
+					}
+				}
+			}
+		})
+	}
+}
+
+// briefly returns the world with only one kind of fault.
+func (w world) briefly() world {
+	w.faults = []string{"lose-reply"}
+	return w
+}
+
+func TestList_ACallKeepsAWriteThatAJobMakesToo(t *testing.T) {
+	const flush, login = "POST /flushes", "POST /logins"
+	lastAsJob := func(run []request.Record) {
+		flushes := named(run, flush)
+		flushes[len(flushes)-1].Call = request.NoCall
+	}
+	night := world{more: callWith(login, flush), inSuite: lastAsJob}.briefly()
+	day := world{more: callWith(login, flush, flush), inSuite: lastAsJob, since: night.onDay(t, 1)}.briefly()
+	if got := changedSites(t, day.onDay(t, 2)); !slices.Contains(got, flush+" in "+login) {
+		t.Errorf("only %q have changed", got)
+	}
+}

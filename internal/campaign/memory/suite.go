@@ -11,22 +11,23 @@ import (
 
 // Suite is what the tests do without faults.
 type Suite struct {
-	// Calls has those that each run of the whole suite makes, by the key of their name. Background work is the call [trap.Background].
+	// Calls has the calls that each run of the whole suite makes, by the key of their name. Background work is the call [trap.Background].
 	Calls map[Key]Call `json:"calls,omitempty"`
 	Tests []Test       `json:"tests,omitempty"` // none unless they run alone
 }
 
-// Call is all of one name.
+// Call stands for all calls of one name.
 type Call struct {
 	Times int `json:"times,omitempty"` // in one run of the suite; 0: that varies, as for a poll
 	// Causes has the requests that it has caused in any run, and how often a single call has at most.
+	// For a job that may fall within the call, the range allows any number.
 	Causes map[Key]Range `json:"causes,omitempty"`
 }
 
 // Range is the least and the most of a count, over some runs.
 type Range [2]int
 
-// Test is what one has done alone.
+// Test is what a test has done alone.
 type Test struct {
 	Name      string        `json:"name"`
 	RunsAlone bool          `json:"alone,omitempty"`
@@ -41,7 +42,7 @@ type Course struct {
 	Requests map[Key]int `json:"requests,omitempty"`
 }
 
-// Names returns those of the tests.
+// Names returns the names of the tests.
 func (s Suite) Names() (all []string) {
 	for _, t := range s.Tests {
 		all = append(all, t.Name)
@@ -49,28 +50,19 @@ func (s Suite) Names() (all []string) {
 	return all
 }
 
-// causesOther reports whether a call causes other requests in a later suite. It goes only by those that one side always has more often than
-// the other, so that a timer or a cache changes nothing.
+// causesOther reports whether a call causes other requests in a later suite. It goes only by the requests that one side always has more
+// often than the other, so that a timer, a cache or a job changes nothing.
 func (s Suite) causesOther(call Key, now Suite) bool {
 	return s.alwaysCausesMore(call, now) || now.alwaysCausesMore(call, s)
 }
 
 func (s Suite) alwaysCausesMore(call Key, other Suite) bool {
 	for key, times := range s.Calls[call].Causes {
-		if times[0] > other.Calls[call].Causes[key][1] && !s.mayBeJobIn(other, key) {
+		if times[0] > other.Calls[call].Causes[key][1] {
 			return true
 		}
 	}
 	return false
-}
-
-// mayBeJobIn reports whether a request of only one call is background work in another suite. It may then only race with that call.
-func (s Suite) mayBeJobIn(other Suite, request Key) bool {
-	calls := 0
-	for _, c := range s.Calls {
-		calls += min(1, c.Causes[request][0])
-	}
-	return calls == 1 && other.Calls[KeyOf(trap.Background)].Causes[request][0] > 0
 }
 
 // changesSite reports whether the call of a site causes other requests now, or comes more often for a reason that no pick stands for.

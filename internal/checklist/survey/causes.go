@@ -1,6 +1,7 @@
 package survey
 
 import (
+	"maps"
 	"slices"
 
 	"whitewater/internal/campaign/memory"
@@ -32,11 +33,12 @@ func (s *Survey) Calls() map[memory.Key]memory.Call {
 			all[memory.KeyOf(name)] = c
 		}
 	}
+	calls := slices.Sorted(maps.Keys(s.calls))
 	for one, u := range s.routes {
 		if u.prepares {
 			continue
 		}
-		for name, times := range s.causesOf(u) {
+		for name, times := range s.causesOf(u, calls) {
 			if c, isUsual := all[memory.KeyOf(name)]; isUsual {
 				c.Causes[one.key()] = times
 			}
@@ -46,18 +48,15 @@ func (s *Survey) Calls() map[memory.Key]memory.Call {
 }
 
 // causesOf returns how often a request is made in the background and in each call, by the name of the call.
-// If the request is background work at all, no call has to make it, because a job can fall within any call.
-func (s *Survey) causesOf(u *usage) map[string]memory.Range {
+// It takes the times of all calls, in order.
+func (s *Survey) causesOf(u *usage, calls []int64) map[string]memory.Range {
 	anyNumber := memory.Range{0, MostInCall}
 	causes := s.rangesInCalls(u)
-	isJobInEachRun := s.isJobInEachRun(u)
-	if isJobInEachRun || !u.isOnlyInCalls() {
-		for name := range causes {
-			causes[name] = anyNumber
-		}
+	for _, name := range s.callsRacingWith(u, calls) {
+		causes[name] = anyNumber
 	}
 	causes[trap.Background] = anyNumber
-	if isJobInEachRun {
+	if s.isJobInEachRun(u) {
 		causes[trap.Background] = memory.Range{1, MostInCall}
 	}
 	return causes
@@ -88,18 +87,4 @@ func (s *Survey) rangesInCalls(u *usage) map[string]memory.Range {
 		ranges[name] = memory.Range{slices.Min(each), slices.Max(each)}
 	}
 	return ranges
-}
-
-// isJobInEachRun reports whether each run has had an effect in the background. Other background requests may come from a timer.
-func (s *Survey) isJobInEachRun(u *usage) bool {
-	hasJob := make([]bool, len(s.runs))
-	for _, o := range u.occurrences {
-		hasJob[o.run] = hasJob[o.run] || u.isJob(o)
-	}
-	return u.wasJobInEachRun || !slices.Contains(hasJob, false)
-}
-
-// isJob reports whether an occurrence is an effect in the background, and not the poll of an idle worker.
-func (u *usage) isJob(o occurrence) bool {
-	return o.call == request.NoCall && u.effects > 0 && u.matters(o, request.Aim{})
 }

@@ -16,6 +16,7 @@ type Span struct{ From, To int64 }
 // occurrence is a request that was answered in one of those runs.
 type occurrence struct {
 	run      int
+	sent     int64
 	call     int64 // see [request.Record]
 	scrutiny scrutiny
 	isEmpty  bool
@@ -71,13 +72,13 @@ func (s *Survey) noteCall(one route, u *usage, r request.Record, p request.Purpo
 	}
 	if r.Outcome == request.OK || r.Outcome == request.Error {
 		u.occurrences = append(u.occurrences, occurrence{
-			run: run, call: r.Call, writes: writesOf(r),
+			run: run, sent: r.Sent, call: r.Call, writes: writesOf(r),
 			isEmpty: r.Status == request.Empty, isEffect: r.Change == request.Committed, isRejected: r.Outcome == request.Error,
 		})
 	}
 }
 
-// nameOf returns that of a call as a site has it.
+// nameOf returns the name of a call as a site has it.
 func (s *Survey) nameOf(call int64) string {
 	if call == request.NoCall {
 		return trap.Background

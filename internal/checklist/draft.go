@@ -70,7 +70,7 @@ func withoutRowsOf(items []listed.Fault, rare []string) []string {
 }
 
 // withEachTest returns the plan of a survey that goes on to run tests alone; nil if it does not. The caller holds the lock.
-func (r *listRun) withEachTest(folder *runfolder.Folder, selection runfolder.Selection, source survey.Source) (*plan.Plan, error) {
+func (r *surveying) withEachTest(folder *runfolder.Folder, selection runfolder.Selection, source survey.Source) (*plan.Plan, error) {
 	l := r.list
 	if r.surveyed == nil {
 		r.surveyed = &source
@@ -98,14 +98,14 @@ func (r *listRun) withEachTest(folder *runfolder.Folder, selection runfolder.Sel
 	return nil, nil
 }
 
-func (r *listRun) withSteps(steps []plan.Step) (*plan.Plan, error) {
+func (r *surveying) withSteps(steps []plan.Step) (*plan.Plan, error) {
 	grown := *r.Plan
 	grown.Timeline = slices.Concat(grown.Timeline, steps)
 	return grown.Checked()
 }
 
 // endSurvey makes the list, unless another template needs its survey. The caller holds the lock.
-func (r *listRun) endSurvey(folder *runfolder.Folder, commands runfolder.Commands) error {
+func (r *surveying) endSurvey(folder *runfolder.Folder, commands runfolder.Commands) error {
 	l, selection, source := r.list, commands.Selection, *r.surveyed
 	if l.c.Knowledge.SuiteTime < suite.ShortPass && !source.Survey.IsTangled() { // nobody needs advice
 		selection.WhyNot = ""

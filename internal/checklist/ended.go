@@ -28,7 +28,7 @@ const aloneFile = "alone.yaml"
 type endedRun struct {
 	*listRun
 	ran   trial.Case
-	since time.Time // see BeginSearch; zero: there is no search
+	since time.Time // when the search for its fault began; zero: there is no search
 }
 
 func (e *endedRun) Symptoms(result runfolder.Result) []trial.Symptom {

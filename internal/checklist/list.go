@@ -27,15 +27,15 @@ const mostSurveys = 3
 type Options struct {
 	Named []string // the kinds of faults that the user has asked for
 
-	Since *memory.Memory // of an earlier list; may be nil
+	Since *memory.Memory // what an earlier list knows; may be nil
 	// IsShort means that the list may pass without the faults that have not changed since then.
 	IsShort bool
 	// GiveUp ends the runs that go on after [ErrLastCheckpoint]. It may be nil.
 	GiveUp <-chan struct{}
 
 	Listed    func(campaign.Listed)            // the faults are listed
-	Suspected func(faults int, symptom string) // some are tried again, for a failure or a warning
-	Judged    func(row []listed.Result)        // all of one place and subject have their results
+	Suspected func(faults int, symptom string) // some faults are tried again, for a failure or a warning
+	Judged    func(row []listed.Result)        // all faults of one place and subject have their results
 	// Dropped is told of faults that were made in vain, why, and what their run has shown. It may be nil.
 	Dropped func(faults int, reason, seen string)
 }
@@ -47,7 +47,7 @@ type List struct {
 
 	c       *campaign.Campaign
 	o       Options
-	seed    uint64               // of all runs, so that they choose the same test commands
+	seed    uint64               // all runs share it, so that they choose the same test commands
 	isBrief bool                 // see OpenBrief
 	driver  *listdriver.Driver   // nil until a run has shown the requests
 	stored  huntfolder.Checklist // without its entries, and with the time of the calls before this one
@@ -57,8 +57,8 @@ type List struct {
 	suite   memory.Suite   // as the survey has seen it
 	pace    pace
 
-	isSurveyed   bool // such a run is under way
-	runsEachTest bool // that run has reached its last step
+	isSurveyed   bool // a survey is under way
+	runsEachTest bool // the survey has reached its last step
 	surveys      int
 	draft        draft
 }
@@ -166,7 +166,7 @@ func (l *List) Close() error {
 	return errors.Join(l.driver.Close(), l.save())
 }
 
-// terms returns those of a run that begins now.
+// terms returns the terms for a run that begins now.
 func (l *List) terms() listdriver.Terms {
 	k := l.c.Knowledge
 	timing := listdriver.Timing{Suite: k.SuiteTime, OneTest: l.stored.OneTest, Starts: l.stored.Starts, Timeouts: k.Timeouts()}

@@ -32,6 +32,7 @@ func newChecklistCommand() *cobra.Command {
 	flags.StringVar(&f.Dir, "dir", "", "folder for the results; a list that is in it is continued (default: a new one in "+launch.DefaultOut+")")
 	flags.StringVar(&f.Since, "since", "", "folder of an earlier list: try its findings first, then what has changed, then the oldest ticks; "+
 		"with --for, the list passes without the rest")
+	flags.BoolVar(&f.KeepRuns, "keep-runs", false, "keep every run with its report, but without the nodes' data, so that the history of each mark links to its runs")
 	flags.StringSliceVar(&f.Faults, "faults", nil, "only these kinds of faults; -KIND leaves one out, and +KIND adds one: "+
 		"a fault as the output prints it, such as reply-lost or restart, or request for all at requests; the output names those that the list lacks")
 	flags.StringVar(&f.Shard, "shard", "1/1", "take share i of n of the faults")

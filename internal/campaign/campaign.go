@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -86,15 +87,11 @@ func New(o Options) (*Campaign, error) {
 		}
 		c.Knowledge.recall(r)
 	}
-	decisions, err := o.Folder.Decisions()
+	taken, err := o.Folder.ListedRuns()
 	if err != nil {
 		return nil, err
 	}
-	for _, d := range decisions {
-		if d.Run > 0 { // a checklist does not record the runs that it discards, but their numbers are taken
-			c.number = max(c.number, d.Run)
-		}
-	}
+	c.number = slices.Max(append(taken, c.number))
 	c.searchedBefore = c.searched
 	c.triedBefore = c.Knowledge.requests.tried()
 	c.Findings, err = findings.Open(o.Options, o.Drawer.System, c)

@@ -22,8 +22,9 @@ const maxScenarioBytes = 8 << 10
 // Hunt is a hunt's folder, read for showing it.
 type Hunt struct {
 	huntfolder.Summary
-	Manifest huntfolder.Manifest
-	dir      string
+	Manifest  huntfolder.Manifest
+	dir       string
+	histories listpage.Histories
 }
 
 // Read reads and judges a hunt.
@@ -32,7 +33,11 @@ func Read(folder *huntfolder.Folder) (*Hunt, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Hunt{summary, folder.Manifest, folder.Dir}, nil
+	histories, err := listpage.ReadHistories(folder, summary.Checklist)
+	if err != nil {
+		return nil, err
+	}
+	return &Hunt{Summary: summary, Manifest: folder.Manifest, dir: folder.Dir, histories: histories}, nil
 }
 
 // PagePath returns where the page belongs.
@@ -154,7 +159,7 @@ func (h *Hunt) name() string { return cmp.Or(brief.Line(h.Manifest.System), "the
 
 // list returns the view of the checklist.
 func (h *Hunt) list() *listpage.List {
-	return &listpage.List{Summary: h.Summary, Manifest: h.Manifest, Dir: h.dir, ExampleOf: h.exampleForList}
+	return &listpage.List{Summary: h.Summary, Manifest: h.Manifest, Dir: h.dir, Histories: h.histories, ExampleOf: h.exampleForList}
 }
 
 func (h *Hunt) exampleForList(g huntfolder.Group) listpage.Example {

@@ -135,6 +135,11 @@ func (l *Line) Listed(list campaign.Listed) {
 // Suspected announces that one fault is being confirmed, or that the faults before a checkpoint are being halved.
 func (l *Line) Suspected(faults int, symptom string) { l.Say(listpage.Suspicion(faults, symptom)) }
 
+// Dropped says that the faults of a round were made in vain, and why.
+func (l *Line) Dropped(faults int, reason, seen string) {
+	l.Say(listpage.Discarding(faults, reason, seen))
+}
+
 // Judged prints a row of the checklist. The entries must have the same place and subject. A hunt omits a row that has only ticks.
 func (l *Line) Judged(entries []listed.Result) {
 	isGrave := func(e listed.Result) bool { return e.Standing.Gravity() > listed.Survived.Gravity() }

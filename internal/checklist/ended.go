@@ -85,7 +85,7 @@ func (e *endedRun) BeginSearch(isOnly bool) time.Time {
 
 func (e *endedRun) KeepFor(i listed.Fault, alone *plan.Plan, o listed.Result) (_ listed.Result, err error) {
 	c, dir := e.list.c, e.Dir
-	o.Folder, err = c.Folder.KeepFor(i.Name(), dir)
+	o.Folder, err = c.Folder.KeepFor(i.Name(), o, dir)
 	if err != nil {
 		return o, err
 	}

@@ -30,6 +30,8 @@ type Options struct {
 	Since *memory.Memory // what an earlier list knows; may be nil
 	// IsShort means that the list may pass without the faults that have not changed since then.
 	IsShort bool
+	// KeepsRuns means that each run stays in the folder under its number, without the nodes' data.
+	KeepsRuns bool
 	// GiveUp ends the runs that go on after [ErrLastCheckpoint]. It may be nil.
 	GiveUp <-chan struct{}
 

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/findings"
+	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/listdriver"
@@ -105,6 +107,26 @@ func (l *List) Run(ctx context.Context, course *campaign.Course) error {
 	r.role.prepare(&s)
 	l.c.Unlock()
 	ran, err := r.CarryOut(ctx, s)
+	keepErr := r.keep()
+	return errors.Join(r.finish(ctx, s, ran, err), keepErr)
+}
+
+// keep copies the run under its number and writes its report, if the user has asked for that.
+func (r *listRun) keep() error {
+	c := r.list.c
+	_, err := os.Stat(filepath.Join(r.Dir, runfolder.ResultFile))
+	hasResult := err == nil // otherwise it has not begun, or the error about its suite has moved it
+	if !r.list.o.KeepsRuns || !hasResult {
+		return nil
+	}
+	if err := c.Folder.KeepRun(r.Run.Number, r.Dir); err != nil {
+		return err
+	}
+	return c.Findings.ReportOn(filepath.Join(c.Folder.Dir, huntfolder.KeptRunPath(r.Run.Number)))
+}
+
+// finish concludes a run that has ended with a verdict, and abandons any other.
+func (r *listRun) finish(ctx context.Context, s trial.Spec, ran trial.Case, err error) error {
 	if r.isSpent {
 		return errors.Join(r.err, r.abandon(nil))
 	}

@@ -60,6 +60,8 @@ type world struct {
 	// inSuite changes the requests of each run of the whole suite, and alone those of its only test. Without alone, that test cannot be selected.
 	inSuite, alone func(run []request.Record)
 
+	changeList func(*checklist.Options)
+
 	says         map[string]string         // the test that fails, by the request whose reply is lost; nil: no fault is an attempt
 	afterFailure []runfolder.CommandsEntry // the commands of a run that has failed; nil: as in any other
 }
@@ -261,6 +263,9 @@ func (w world) open(t *testing.T, o campaign.Options) (*campaign.Campaign, *chec
 	options := checklist.Options{IsShort: o.For < time.Hour, Listed: func(campaign.Listed) {}, Suspected: func(int, string) {}, Judged: func([]listed.Result) {}}
 	if w.since != nil {
 		options.Since = w.since.Memory()
+	}
+	if w.changeList != nil {
+		w.changeList(&options)
 	}
 	list, err := open(c, options)
 	if err != nil {

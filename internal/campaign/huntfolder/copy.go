@@ -12,13 +12,17 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// copyTree is os.CopyFS, except that it skips the sockets and pipes that nodes leave among their data.
-func copyTree(to, from string) error {
+// copyTree is os.CopyFS, except that it skips the sockets and pipes that nodes leave among their data, and the paths that the caller leaves out.
+func copyTree(to, from string, isLeftOut func(path string) bool) error {
 	return fs.WalkDir(os.DirFS(from), ".", func(name string, e fs.DirEntry, err error) error {
 		source, path := filepath.Join(from, name), filepath.Join(to, name)
 		switch {
 		case err != nil:
 			return err
+		case isLeftOut(source) && e.IsDir():
+			return fs.SkipDir
+		case isLeftOut(source):
+			return nil
 		case e.IsDir():
 			return os.MkdirAll(path, 0o755)
 		case e.Type().IsRegular():

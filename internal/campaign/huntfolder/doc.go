@@ -6,6 +6,9 @@
 //	checklist.json   the Checklist
 //	decisions.jsonl  one decision of the checklist on each line
 //	failures/NAME/   one folder for each cause: failure.json, with the scenarios and reports that it names
+//	warnings/NAME/   a run with a warning
+//	unjudged/NAME/   the last run of a fault that the checklist could not judge
+//	runs/NUMBER/     each run of the checklist, if the user has asked for that
 //	unknown/CHECK/   the last run that was unknown because of that check
 //	work/            what is under way; no result depends on it
 //	index.html       the page

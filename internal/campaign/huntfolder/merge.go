@@ -243,7 +243,7 @@ func (u *union) write(out *Folder) error {
 		}
 	}
 	for _, f := range u.folders {
-		if err := out.copyWarned(f); err != nil {
+		if err := out.copyKept(f); err != nil {
 			return err
 		}
 	}
@@ -266,10 +266,14 @@ func (u *union) write(out *Folder) error {
 
 // replaceTree replaces a folder by a copy of another.
 func replaceTree(dir, from string) error {
+	return replaceTreeWithout(dir, from, func(string) bool { return false })
+}
+
+func replaceTreeWithout(dir, from string, isLeftOut func(path string) bool) error {
 	if err := os.RemoveAll(dir + unfinished); err != nil {
 		return err
 	}
-	if err := copyTree(dir+unfinished, from); err != nil {
+	if err := copyTree(dir+unfinished, from, isLeftOut); err != nil {
 		return errors.Join(fmt.Errorf("copy %s: %w", from, err), os.RemoveAll(dir+unfinished))
 	}
 	if err := os.RemoveAll(dir); err != nil {

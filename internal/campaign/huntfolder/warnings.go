@@ -1,13 +1,9 @@
 package huntfolder
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/plan"
@@ -104,33 +100,4 @@ func (f *Folder) KeepWarned(warnings []Warning, dir string) (kept []string, err 
 		kept = append(kept, f.path(w.path()))
 	}
 	return kept, nil
-}
-
-// KeepFor copies a run without its nodes' data to the folder for an item of the checklist, which it returns relative to the hunt's.
-func (f *Folder) KeepFor(item, dir string) (string, error) {
-	path := filepath.Join(warningsDir, filepath.Base(FailurePath(item)))
-	run, err := runfolder.Open(dir)
-	if err != nil {
-		return "", err
-	}
-	return path, errors.Join(run.DeleteData(), os.MkdirAll(f.path(warningsDir), 0o755), replaceTree(f.path(path), dir))
-}
-
-// copyWarned takes the examples that this folder lacks from another.
-func (f *Folder) copyWarned(from *Folder) error {
-	examples, err := os.ReadDir(from.path(warningsDir))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	isPartial := func(e fs.DirEntry) bool { return !e.IsDir() || strings.HasSuffix(e.Name(), unfinished) }
-	for _, e := range slices.DeleteFunc(examples, isPartial) {
-		path := filepath.Join(warningsDir, e.Name())
-		if f.has(path) {
-			continue
-		}
-		if err := replaceTree(f.path(path), from.path(path)); err != nil {
-			return err
-		}
-	}
-	return nil
 }

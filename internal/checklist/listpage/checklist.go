@@ -22,6 +22,7 @@ type List struct {
 	huntfolder.Summary
 	Manifest  huntfolder.Manifest
 	Dir       string
+	Histories Histories
 	ExampleOf func(huntfolder.Group) Example
 }
 
@@ -43,6 +44,7 @@ type listCell struct {
 	Look         look
 	Report, Link string // the path and the relative URL of its run's report; "": there is none
 	Again        string
+	History      brief.List[step]
 }
 
 // Happened says what the fault is.
@@ -57,7 +59,7 @@ func (c listCell) Remark() string {
 }
 
 func (l *List) cellOf(e listed.Result) listCell {
-	c := listCell{Result: e, Look: lookAt(e)}
+	c := listCell{Result: e, Look: lookAt(e), History: l.Histories[e.Name()]}
 	c.Text = strings.TrimPrefix(e.Text, plan.FindCommand+": ") // the text names the test or the command
 	if i := slices.IndexFunc(l.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
 		example := l.ExampleOf(l.Failures[i])

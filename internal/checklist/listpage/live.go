@@ -37,6 +37,15 @@ func Suspicion(faults int, symptom string) string {
 	return text + ": " + brief.Line(symptom)
 }
 
+// Discarding says that the faults of a round were made in vain. "seen" is what their run has shown, and may be empty.
+func Discarding(faults int, reason, seen string) string {
+	text := fmt.Sprintf("discarding a round of %s, because %s", brief.Count(faults, "fault"), reason)
+	if seen == "" {
+		return text
+	}
+	return text + ": " + brief.Line(seen)
+}
+
 // ProgressText is the progress of a checklist.
 func ProgressText(p campaign.Progress) string {
 	if p.List.Faults == 0 {

@@ -29,6 +29,7 @@ type Command struct {
 	For, ShrinkFor time.Duration
 	Dir, Shard     string
 	Since          string // only of a checklist
+	KeepRuns       bool   // only of a checklist
 	Known, Faults  []string
 	Deadline       string
 	First          bool

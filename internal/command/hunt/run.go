@@ -128,7 +128,11 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 	if err != nil {
 		return "", err
 	}
-	list, runs := checklist.Options{Named: f.named, Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged}, ctx
+	list := checklist.Options{
+		Named: f.named, KeepsRuns: f.KeepRuns,
+		Listed: line.Listed, Suspected: line.Suspected, Judged: line.Judged, Dropped: line.Dropped,
+	}
+	runs := ctx
 	release := func() {}
 	if f.isChecklist {
 		list.Since = f.earlierList(o.Folder, line.Say)

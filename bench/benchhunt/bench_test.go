@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
-func failsAt(seconds float64) []huntfolder.Failure {
-	return []huntfolder.Failure{{At: seconds, Cause: "durability", Summary: "a|b is lost"}}
+func failsAt(seconds float64) []campaignfolder.Failure {
+	return []campaignfolder.Failure{{At: seconds, Cause: "durability", Summary: "a|b is lost"}}
 }
 
 func TestBench_Resumes(t *testing.T) {
@@ -64,7 +64,7 @@ func TestBench_Resumes(t *testing.T) {
 
 func TestTables(t *testing.T) {
 	shrunk := failsAt(1)
-	shrunk[0].Found.Faults, shrunk[0].Smallest = 9, &huntfolder.Example{Faults: 2, Failed: 8, Tried: 10}
+	shrunk[0].Found.Faults, shrunk[0].Smallest = 9, &campaignfolder.Example{Faults: 2, Failed: 8, Tried: 10}
 	contains(t, tables([]result{
 		{Row: rowPlanted, Name: "b", Seed: 1, Limit: 180, Failures: failsAt(100)},
 		{Row: rowPlanted, Name: "a", Seed: 1, Limit: 180, Failures: failsAt(181)},

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 )
 
@@ -61,7 +61,7 @@ func (o options) hunt(ctx context.Context, c cell) (r result, err error) {
 
 // collect reads the folder of a hunt, and deletes what is bulky.
 func (r *result) collect() error {
-	folder, err := huntfolder.Open(r.Folder)
+	folder, err := campaignfolder.Open(r.Folder)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (r *result) collect() error {
 	if r.Failures, err = folder.Failures(); err != nil {
 		return err
 	}
-	r.Failures = slices.DeleteFunc(r.Failures, huntfolder.Failure.IsDoubt)
+	r.Failures = slices.DeleteFunc(r.Failures, campaignfolder.Failure.IsDoubt)
 	for _, f := range r.Failures {
 		if err := prune(folder.FailureDir(f.Cause), f); err != nil {
 			return err
@@ -88,7 +88,7 @@ func (r *result) collect() error {
 }
 
 // prune leaves what a person needs to recognize a failure: its record, scenarios and reports, and the output of the nodes.
-func prune(dir string, f huntfolder.Failure) error {
+func prune(dir string, f campaignfolder.Failure) error {
 	named := []string{f.Found.Scenario, f.Found.Report, f.Best().Scenario, f.Best().Report}
 	return fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		output := strings.HasSuffix(name, "stdout.log") || strings.HasSuffix(name, "stderr.log")

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 // result is a finished cell.
@@ -25,7 +25,7 @@ type result struct {
 	Runs    int     `json:"runs"`
 	Unknown int     `json:"unknown"` // runs with that verdict
 	// Failures are in the order in which they were found.
-	Failures []huntfolder.Failure `json:"failures,omitempty"`
+	Failures []campaignfolder.Failure `json:"failures,omitempty"`
 }
 
 // found reports whether a run failed within the limit.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 )
 
@@ -19,7 +19,7 @@ func measureChecklist(ctx context.Context, c command) ([]figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	folder, err := huntfolder.Open(c.path("list"))
+	folder, err := campaignfolder.Open(c.path("list"))
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +30,7 @@ func measureChecklist(ctx context.Context, c command) ([]figure, error) {
 	return append(figuresOf(list, e), figure{"the harness's memory for it", fmt.Sprintf("%d MiB", peak>>20)}), err
 }
 
-func figuresOf(list *huntfolder.Checklist, e ended) []figure {
+func figuresOf(list *campaignfolder.Checklist, e ended) []figure {
 	whole := verdictAfter(e)
 	if list.Pass > 0 {
 		whole += fmt.Sprintf(", the time of %.0f passes of the suite", e.took.Seconds()/list.Pass)

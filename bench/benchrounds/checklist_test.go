@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 )
 
 func TestFiguresOf_CountPassesAndOpenFaults(t *testing.T) {
-	list := &huntfolder.Checklist{Pass: 10}
+	list := &campaignfolder.Checklist{Pass: 10}
 	for _, s := range []listed.Standing{listed.Survived, listed.Failed, listed.Unjudged, listed.Untried, listed.NotApplicable} {
 		list.Entries = append(list.Entries, listed.Result{Standing: s})
 	}

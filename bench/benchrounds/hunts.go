@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
@@ -79,7 +79,7 @@ func (o options) measureSound(ctx context.Context, c command) ([]figure, error) 
 	if err != nil {
 		return nil, err
 	}
-	folder, err := huntfolder.Open(c.path("hunt"))
+	folder, err := campaignfolder.Open(c.path("hunt"))
 	if err != nil {
 		return nil, err
 	}

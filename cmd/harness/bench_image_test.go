@@ -11,7 +11,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"whitewater/examples"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/system/image"
 	"whitewater/internal/system/image/imagetest"
 )
@@ -30,7 +30,7 @@ func BenchmarkHuntInImage(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			var plain, inImage []huntfolder.Run
+			var plain, inImage []campaignfolder.Run
 			var both sync.WaitGroup
 			both.Go(func() { plain = huntedRuns(b, harness, string(text)) })
 			both.Go(func() {
@@ -48,7 +48,7 @@ func BenchmarkHuntInImage(b *testing.B) {
 	}
 }
 
-func huntedRuns(b *testing.B, harness, systemFile string, flags ...string) []huntfolder.Run {
+func huntedRuns(b *testing.B, harness, systemFile string, flags ...string) []campaignfolder.Run {
 	cmd := exec.Command(harness, append([]string{"hunt", "s.yaml", "--machines=on", "--for=3m", "--shrink-for=0", "--parallel=1", "--seed=1", "--dir=hunt"}, flags...)...)
 	cmd.Dir = b.TempDir()
 	if err := os.WriteFile(filepath.Join(cmd.Dir, "s.yaml"), []byte(systemFile), 0o644); err != nil {
@@ -57,7 +57,7 @@ func huntedRuns(b *testing.B, harness, systemFile string, flags ...string) []hun
 	if said, err := cmd.CombinedOutput(); err != nil {
 		b.Logf("%v: %s", err, said)
 	}
-	runs, err := (&huntfolder.Folder{Dir: filepath.Join(cmd.Dir, "hunt")}).Runs()
+	runs, err := (&campaignfolder.Folder{Dir: filepath.Join(cmd.Dir, "hunt")}).Runs()
 	if err != nil {
 		b.Error(err)
 	}

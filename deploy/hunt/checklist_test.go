@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 )
 
@@ -107,7 +107,7 @@ func wholeChecklist(t *testing.T) {
 	}
 
 	output = call(t, continuation(output), 1, letRun)
-	list, err := (&huntfolder.Folder{Dir: "list"}).Checklist()
+	list, err := (&campaignfolder.Folder{Dir: "list"}).Checklist()
 	if err != nil {
 		t.Fatal(err)
 	}

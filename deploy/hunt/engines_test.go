@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 var engines = flag.Bool("engines", false, "test the recipes and --on slurm against real servers")
@@ -137,19 +137,19 @@ func read(t *testing.T, path string) string {
 }
 
 // merged checks that a merged folder has its page, and runs of exactly these shards. It returns the summary.
-func merged(t *testing.T, dir, shards string) huntfolder.Summary {
+func merged(t *testing.T, dir, shards string) campaignfolder.Summary {
 	t.Helper()
-	folder, err := huntfolder.Open(dir)
+	folder, err := campaignfolder.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := huntfolder.NameShards(folder.Manifest.Merged); got != shards {
+	if got := campaignfolder.NameShards(folder.Manifest.Merged); got != shards {
 		t.Errorf("%s has runs of %s, want %s", dir, got, shards)
 	}
 	summary, err := folder.Summary()
 	if err != nil {
 		t.Fatal(err)
 	}
-	read(t, filepath.Join(dir, huntfolder.PageFile))
+	read(t, filepath.Join(dir, campaignfolder.PageFile))
 	return summary
 }

@@ -15,7 +15,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 // shortHunt lets a few runs begin. They still end by themselves.
@@ -81,7 +81,7 @@ func TestRecipe_SSH(t *testing.T) {
 	t.Log(output)
 	var shards []int
 	for _, host := range []string{"127.0.0.1", "127.0.0.2"} {
-		found, err := huntfolder.Find(dir + "/" + host + "/hunt-7")
+		found, err := campaignfolder.Find(dir + "/" + host + "/hunt-7")
 		if err != nil || len(found) != 1 {
 			t.Fatalf("%d shards ran on %s: %v", len(found), host, err)
 		}
@@ -91,7 +91,7 @@ func TestRecipe_SSH(t *testing.T) {
 		shards = append(shards, found[0].Manifest.Shard)
 	}
 	slices.Sort(shards)
-	if summary := merged(t, "hunt-7", huntfolder.NameShards(shards)); len(summary.Missing) != 1 {
+	if summary := merged(t, "hunt-7", campaignfolder.NameShards(shards)); len(summary.Missing) != 1 {
 		t.Errorf("missing: %v", summary.Missing)
 	}
 }

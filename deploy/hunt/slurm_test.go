@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/slurm"
 )
 
@@ -158,7 +158,7 @@ func killTask(t *testing.T, shard string) {
 func wholeHunt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	runs := func(shard int) int {
-		all, _ := (&huntfolder.Folder{Dir: fmt.Sprint("hunt/shard-", shard)}).Runs()
+		all, _ := (&campaignfolder.Folder{Dir: fmt.Sprint("hunt/shard-", shard)}).Runs()
 		return len(all)
 	}
 	hunt := func(meanwhile func()) string {

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/repertoire"
 )
@@ -18,7 +18,7 @@ import (
 // Options of a campaign. It plans to be over by Stop.
 type Options struct {
 	findings.Options
-	Drawer repertoire.Repertoire
+	Repertoire repertoire.Repertoire
 
 	For   time.Duration // of search, including that of earlier calls; no run begins that would outlast it by much
 	Least time.Duration // of search that a pass needs if Stop ends the search
@@ -38,7 +38,7 @@ type Work interface {
 	HasSuspect() bool    // that run would confirm a failure, or search for its fault
 	NeedsOvertime() bool // runs may begin although the time is over
 	// Run makes one run, if there is still something to do.
-	Run(context.Context, *Course) error
+	Run(context.Context, *LiveRun) error
 	// Close records what is left, which can add a failure. No run is under way. It may be called again.
 	Close() error
 }
@@ -52,7 +52,7 @@ type Campaign struct {
 	InDoubt      atomic.Int32 // the runs whose plan is being repeated
 	starts       starts
 
-	sync.Mutex // guards Drawer, all below, the works, and the writes to the folder
+	sync.Mutex // guards Repertoire, all below, the works, and the writes to the folder
 	Findings   *findings.Keeper
 	Knowledge  *Knowledge
 
@@ -73,7 +73,7 @@ type Campaign struct {
 // New prepares a campaign, which continues after the runs that its folder has.
 func New(o Options) (*Campaign, error) {
 	m := o.Folder.Manifest
-	c := &Campaign{Options: o, HasRounds: o.Drawer.HasRounds(), Began: time.Now(), number: m.Shard - m.Shards, Knowledge: newKnowledge()}
+	c := &Campaign{Options: o, HasRounds: o.Repertoire.HasRounds(), Began: time.Now(), number: m.Shard - m.Shards, Knowledge: newKnowledge()}
 	c.starts = starts{busy: o.Busy, isUrgent: c.hasSuspect, lookPause: 500 * time.Millisecond}
 	runs, err := o.Folder.Runs()
 	if err != nil {
@@ -94,13 +94,13 @@ func New(o Options) (*Campaign, error) {
 	c.number = slices.Max(append(taken, c.number))
 	c.searchedBefore = c.searched
 	c.triedBefore = c.Knowledge.requests.tried()
-	c.Findings, err = findings.Open(o.Options, o.Drawer.System, c)
+	c.Findings, err = findings.Open(o.Options, o.Repertoire.System, c)
 	return c, err
 }
 
 // Do does one work after the other, until the time is over or the context ends, which is no error. It returns how the search has ended,
 // which the caller records in the folder.
-func (c *Campaign) Do(ctx context.Context, works ...Work) (huntfolder.End, error) {
+func (c *Campaign) Do(ctx context.Context, works ...Work) (campaignfolder.End, error) {
 	limited, cancel := findings.Until(ctx, c.Stop, ErrStop)
 	defer cancel()
 	dir := c.Folder.WorkDir()
@@ -112,7 +112,7 @@ func (c *Campaign) Do(ctx context.Context, works ...Work) (huntfolder.End, error
 	}
 	err = errors.Join(err, c.close(works...), os.RemoveAll(dir))
 	if err != nil || ctx.Err() != nil {
-		return huntfolder.Unfinished, err
+		return campaignfolder.Unfinished, err
 	}
 	return c.end(), nil
 }

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
@@ -51,7 +51,7 @@ func WhyStopped(ctx context.Context) error {
 
 // NoteStopped records a run that the campaign has cancelled as unknown, and keeps its folder. To drop it would favour a pass, because runs in
 // which the system hangs take longest.
-func (r *Course) NoteStopped(result runfolder.Result, why error) error {
+func (r *LiveRun) NoteStopped(result runfolder.Result, why error) error {
 	c, run := r.campaign, r.Run
 	describe(&run, result)
 	run.Verdict, run.Check, run.Summary = check.Unknown, "deadline", why.Error()
@@ -69,18 +69,18 @@ func (r *Course) NoteStopped(result runfolder.Result, why error) error {
 }
 
 // end says how a search has ended that nobody has interrupted.
-func (c *Campaign) end() huntfolder.End {
+func (c *Campaign) end() campaignfolder.End {
 	c.Lock()
 	defer c.Unlock()
 	switch searched := c.Elapsed(); {
 	case searched >= c.For, c.work.IsOver():
-		return huntfolder.Finished
+		return campaignfolder.Finished
 	case !c.HasTimeForRun() && !c.Findings.HasFirst():
-		return huntfolder.Finished
+		return campaignfolder.Finished
 	case c.Findings.HasFirst(): // if the user lists it as known, most of the search is still to do
-		return huntfolder.Unfinished
+		return campaignfolder.Unfinished
 	case searched >= c.Least:
-		return huntfolder.Shortened
+		return campaignfolder.Shortened
 	}
-	return huntfolder.CutShort
+	return campaignfolder.CutShort
 }

@@ -3,14 +3,14 @@ package campaign
 import (
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
 )
 
 func TestDescribe_NamesTheFirstCause(t *testing.T) {
-	var run huntfolder.Run
+	var run campaignfolder.Run
 	describe(&run, runfolder.Result{Verdict: check.Unknown, Findings: []check.Finding{
 		{Check: plan.FindCommand, Verdict: check.Unknown}, {Check: plan.FindRestart, Verdict: check.Unknown},
 	}})

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
@@ -19,14 +19,14 @@ func TestSummary_AFaultThatMeetsNothingIsNamedAndNoDoubt(t *testing.T) {
 		"it has one only in an unknown run": {check.Fault{Kind: "clock"}, 0, 1},
 		"it is bypassed":                    {check.Fault{Kind: "partition", Bypassed: true}, 2, 1},
 	} {
-		folder, err := huntfolder.Create(t.TempDir(), huntfolder.Manifest{System: "store", Seed: 1, Shard: 1, Shards: 1})
+		folder, err := campaignfolder.Create(t.TempDir(), campaignfolder.Manifest{System: "store", Seed: 1, Shard: 1, Shards: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
 		for i, result := range []runfolder.Result{
 			{Verdict: check.Pass, Faults: []check.Fault{kill, unread}}, {Verdict: check.Unknown, Faults: []check.Fault{c.inUnknownRun}},
 		} {
-			run := huntfolder.Run{Number: i + 1}
+			run := campaignfolder.Run{Number: i + 1}
 			describe(&run, result)
 			if err := folder.Add(run); err != nil {
 				t.Fatal(err)

@@ -4,14 +4,14 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )
 
 // functions is what a hunt knows about the functions of the nodes. The surveys are not stored, so a hunt that continues repeats them.
 type functions struct {
-	coverage   huntfolder.Coverage
+	coverage   campaignfolder.Coverage
 	situations map[string]*situation
 	tried      map[string]int // by point
 	surveyed   int            // runs
@@ -30,17 +30,17 @@ func (s *situation) share(function string) float64 {
 }
 
 func newFunctions() functions {
-	return functions{coverage: huntfolder.Coverage{}, situations: map[string]*situation{}, tried: map[string]int{}}
+	return functions{coverage: campaignfolder.Coverage{}, situations: map[string]*situation{}, tried: map[string]int{}}
 }
 
 // learn adds what a run has seen, if it had a survey, and returns its record.
-func (f *functions) learn(seen *runfolder.Functions) *huntfolder.Functions {
+func (f *functions) learn(seen *runfolder.Functions) *campaignfolder.Functions {
 	if seen == nil {
 		return nil
 	}
 	if f.surveyed++; seen.Untraced != "" {
 		f.untraced = len(f.situations) == 0
-		return &huntfolder.Functions{Untraced: seen.Untraced}
+		return &campaignfolder.Functions{Untraced: seen.Untraced}
 	}
 	for _, survey := range seen.Surveys {
 		name := stage.Situation(survey.Step)
@@ -52,7 +52,7 @@ func (f *functions) learn(seen *runfolder.Functions) *huntfolder.Functions {
 			f.situations[name].called[function]++
 		}
 	}
-	return &huntfolder.Functions{New: f.coverage.Add(seen.Reached)}
+	return &campaignfolder.Functions{New: f.coverage.Add(seen.Reached)}
 }
 
 // surveyChance returns how often a plan has a survey. It costs time, and tells less and less. It also slows the start, so the

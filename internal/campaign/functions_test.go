@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/runfolder"
 )
@@ -29,8 +29,8 @@ func TestFunctions_FavourTheRoleAndTheUntried(t *testing.T) {
 
 func TestFunctions_RecordOnlyNews(t *testing.T) {
 	k := newKnowledge()
-	k.recall(huntfolder.Run{Functions: &huntfolder.Functions{New: huntfolder.Coverage{"p": {"a": true, "b": false, "c": false}}}})
-	got := k.functions.learn(&runfolder.Functions{Reached: huntfolder.Coverage{"p": {"a": false, "b": true, "c": false}}}).New["p"]
+	k.recall(campaignfolder.Run{Functions: &campaignfolder.Functions{New: campaignfolder.Coverage{"p": {"a": true, "b": false, "c": false}}}})
+	got := k.functions.learn(&runfolder.Functions{Reached: campaignfolder.Coverage{"p": {"a": false, "b": true, "c": false}}}).New["p"]
 	if len(got) != 1 || !got["b"] {
 		t.Errorf("the record has %v", got)
 	}

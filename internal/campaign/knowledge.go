@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/novelty"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
@@ -49,7 +49,7 @@ func newKnowledge() *Knowledge {
 
 // reached is what one run has shown.
 type reached struct {
-	huntfolder.Reached
+	campaignfolder.Reached
 	printed   map[string]int // how often, by kind of line
 	functions *runfolder.Functions
 	services  map[string]runfolder.Service
@@ -93,8 +93,8 @@ func reachedIn(dir string) (r reached, err error) {
 }
 
 // learn adds what a run has reached, and returns the part that is new.
-func (k *Knowledge) learn(r reached) huntfolder.Reached {
-	fresh := huntfolder.Reached{States: k.unseen("state", r.States), Lines: k.unseen("line", r.Lines), Points: k.unseen("point", r.Points)}
+func (k *Knowledge) learn(r reached) campaignfolder.Reached {
+	fresh := campaignfolder.Reached{States: k.unseen("state", r.States), Lines: k.unseen("line", r.Lines), Points: k.unseen("point", r.Points)}
 	for _, text := range fresh.Points {
 		if p, err := runfolder.ParsePoint(text); err == nil { // a record that was edited may have others
 			k.points = append(k.points, stage.Point{Point: p})
@@ -128,7 +128,7 @@ func (k *Knowledge) learnServices(all map[string]runfolder.Service) {
 	}
 }
 
-func (k *Knowledge) noteEffects(run huntfolder.Run) {
+func (k *Knowledge) noteEffects(run campaignfolder.Run) {
 	for _, kind := range run.Begun {
 		k.effects[kind] = k.effects[kind] || run.Faults[kind] > 0
 	}
@@ -144,7 +144,7 @@ func (k *Knowledge) unseen(sort string, all []string) (fresh []string) {
 }
 
 // recall learns from the record of an earlier run.
-func (k *Knowledge) recall(run huntfolder.Run) {
+func (k *Knowledge) recall(run campaignfolder.Run) {
 	k.learn(reached{Reached: run.New})
 	k.requests.learn(run.NewAims)
 	k.requests.hit(run.Struck)
@@ -194,7 +194,7 @@ func (k *Knowledge) Known() Known {
 }
 
 // noteProperties copies into the record of a run what it has shown of the system's own properties.
-func (k *Knowledge) noteProperties(run *huntfolder.Run, all []runfolder.Property) {
+func (k *Knowledge) noteProperties(run *campaignfolder.Run, all []runfolder.Property) {
 	for _, p := range all {
 		sum := sha256.Sum256(fmt.Appendf(nil, "%q", []string{p.Check, p.Kind, p.ID, p.Message}))
 		key := fmt.Sprintf("%x", sum[:5])
@@ -204,7 +204,7 @@ func (k *Knowledge) noteProperties(run *huntfolder.Run, all []runfolder.Property
 			}
 			cause := trial.SymptomOf(check.Finding{Check: p.Check, Kind: check.KindProperty, Said: p.Message}).Broad
 			k.declared[key] = true
-			run.Declared = append(run.Declared, huntfolder.Property{Key: key, Kind: p.Kind, Message: p.Message, Code: p.Code, Cause: cause})
+			run.Declared = append(run.Declared, campaignfolder.Property{Key: key, Kind: p.Kind, Message: p.Message, Code: p.Code, Cause: cause})
 		}
 		switch shown := &run.Properties; p.Outcome {
 		case runfolder.Held:

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"whitewater/internal/base/phrase"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
 	"whitewater/internal/plan"
@@ -20,7 +20,7 @@ import (
 )
 
 // Record adds a run that has ended to the folder. "faults" are those of all its rounds. The caller holds the lock.
-func (r *Course) Record(ran trial.Case, faults []check.Fault, blame findings.Blame) error {
+func (r *LiveRun) Record(ran trial.Case, faults []check.Fault, blame findings.Blame) error {
 	c, run := r.campaign, &r.Run
 	p, result, dir := ran.Spec.Plan, ran.Result, ran.Spec.Dir
 	reached, err := reachedIn(dir)
@@ -81,7 +81,7 @@ func (c *Campaign) asKept(text, dir, name string) string {
 }
 
 // keepExample keeps a run that is unknown, that has never started, or that has passed with a new warning. The caller holds the lock.
-func (c *Campaign) keepExample(run *huntfolder.Run, result runfolder.Result, dir string) error {
+func (c *Campaign) keepExample(run *campaignfolder.Run, result runfolder.Result, dir string) error {
 	neverStarted := run.Check == plan.FindStart && run.Cause != "" && !c.HasStarted()
 	if run.Verdict == check.Unknown || neverStarted {
 		run.Summary = c.asKept(run.Summary, dir, run.Check)
@@ -106,7 +106,7 @@ func keepAs(kept, dir string) error {
 // mostUnserved is how many runs may end without service at the beginning of a hunt.
 const mostUnserved = 3
 
-func (c *Campaign) count(run huntfolder.Run) {
+func (c *Campaign) count(run campaignfolder.Run) {
 	c.progress.Runs++
 	c.Knowledge.noteEffects(run)
 	if run.Verdict == check.Unknown {
@@ -126,7 +126,7 @@ func (c *Campaign) count(run huntfolder.Run) {
 const MaxSummary = 400
 
 // describe copies from a result what the record of a run has.
-func describe(run *huntfolder.Run, result runfolder.Result) {
+func describe(run *campaignfolder.Run, result runfolder.Result) {
 	run.Seconds, run.Verdict, run.Faults = result.Seconds, result.Verdict, map[string]int{}
 	run.Unknown = runfolder.KindOfUnknown(result)
 	run.Steps, run.Skipped, run.FirstSkipped = result.Steps.Tried, result.Steps.Skipped, phrase.Cut(result.Steps.FirstSkipped, MaxSummary/2)

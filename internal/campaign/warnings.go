@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -21,10 +21,10 @@ const (
 )
 
 // WarningsOf leaves out that faults did not hit. That is usual in drawn plans, and the hunt names the kinds that never do.
-func WarningsOf(p *plan.Plan, result runfolder.Result) (all []huntfolder.Warning) {
+func WarningsOf(p *plan.Plan, result runfolder.Result) (all []campaignfolder.Warning) {
 	for _, w := range result.Warnings {
 		if w.Check != check.NameLoad && len(all) < mostWarnings {
-			all = append(all, huntfolder.Warning{Check: w.Check, Text: phrase.Cut(w.Text, MaxSummary), After: faultsBefore(p, result, w.When)})
+			all = append(all, campaignfolder.Warning{Check: w.Check, Text: phrase.Cut(w.Text, MaxSummary), After: faultsBefore(p, result, w.When)})
 		}
 	}
 	return all
@@ -55,7 +55,7 @@ func nameOfFault(f check.Fault) string {
 }
 
 // KeepWarned keeps a run that has passed as the example of its new warnings, each with its report. The caller holds the lock.
-func (c *Campaign) KeepWarned(run *huntfolder.Run, dir string) error {
+func (c *Campaign) KeepWarned(run *campaignfolder.Run, dir string) error {
 	kept, err := c.Folder.KeepWarned(run.Warnings, dir)
 	if err != nil {
 		return err

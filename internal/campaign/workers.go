@@ -38,16 +38,16 @@ func (c *Campaign) search(ctx context.Context) error {
 			_ = sleep.For(ctx, workPause)
 			return nil
 		}
-		course := &Course{campaign: c, done: func() {}}
+		live := &LiveRun{campaign: c, done: func() {}}
 		if c.HasRounds {
-			course.turn = c.starts.await(ctx, goesOn, func() time.Duration { return c.Progress().Left })
-			if course.turn == nil {
+			live.turn = c.starts.await(ctx, goesOn, func() time.Duration { return c.Progress().Left })
+			if live.turn == nil {
 				return nil
 			}
 		}
-		err := c.leaveOutDisks(c.work.Run(ctx, course))
-		course.turn.end() // if it has made no run
-		course.done()
+		err := c.leaveOutDisks(c.work.Run(ctx, live))
+		live.turn.end() // if it has made no run
+		live.done()
 		if err == nil {
 			c.makeRoomForFinding(ctx, stop)
 		}
@@ -118,8 +118,8 @@ func (c *Campaign) leaveOutDisks(err error) error {
 	}
 	c.Lock()
 	defer c.Unlock()
-	c.Drawer.NoDisks = need
-	kinds, unavailable := c.Drawer.Faults()
+	c.Repertoire.NoDisks = need
+	kinds, unavailable := c.Repertoire.Faults()
 	if len(kinds) == 0 {
 		return need
 	}

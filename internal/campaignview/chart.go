@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 // The edges of a plot, in the units of the viewBox in page.html.
@@ -24,17 +24,17 @@ type chart struct {
 }
 
 // charts returns a chart for each kind of thing that runs have reached.
-func (h *Hunt) charts() (all []chart) {
+func (v *View) charts() (all []chart) {
 	for i, kind := range []struct {
 		title string
-		of    func(huntfolder.Total) int
+		of    func(campaignfolder.Total) int
 	}{
-		{"States of the cluster", func(t huntfolder.Total) int { return t.States }},
-		{"Kinds of lines in the output", func(t huntfolder.Total) int { return t.Lines }},
-		{"Points: calls on files", func(t huntfolder.Total) int { return t.Points }},
+		{"States of the cluster", func(t campaignfolder.Total) int { return t.States }},
+		{"Kinds of lines in the output", func(t campaignfolder.Total) int { return t.Lines }},
+		{"Points: calls on files", func(t campaignfolder.Total) int { return t.Points }},
 	} {
-		if len(h.Growth) > 0 && kind.of(h.Growth[len(h.Growth)-1]) > 0 {
-			c := h.draw(kind.of)
+		if len(v.Growth) > 0 && kind.of(v.Growth[len(v.Growth)-1]) > 0 {
+			c := v.draw(kind.of)
 			c.Title, c.Colour = kind.title, i+1
 			all = append(all, c)
 		}
@@ -43,13 +43,13 @@ func (h *Hunt) charts() (all []chart) {
 }
 
 // draw makes at most one step for each unit of the plot's width.
-func (h *Hunt) draw(of func(huntfolder.Total) int) chart {
+func (v *View) draw(of func(campaignfolder.Total) int) chart {
 	var c chart
 	var columns [plotRight - plotLeft + 1]int // the count at each x where it rises
-	for _, t := range h.Growth {
+	for _, t := range v.Growth {
 		if of(t) > c.Total {
 			c.Total, c.Last = of(t), t.At
-			columns[int(math.Round(max(t.At, 0)/max(h.Seconds, 0.001)*(plotRight-plotLeft)))] = c.Total
+			columns[int(math.Round(max(t.At, 0)/max(v.Seconds, 0.001)*(plotRight-plotLeft)))] = c.Total
 		}
 	}
 	var path strings.Builder

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/evidence/attempt"
@@ -61,16 +61,16 @@ func shopEntries(suffix string) (all []listed.Result) {
 	return all
 }
 
-func shopList(t *testing.T, suffix string) *Hunt {
+func shopList(t *testing.T, suffix string) *View {
 	t.Helper()
-	f := must(huntfolder.Create(t.TempDir(), huntfolder.Manifest{System: "shop", Shard: 1, Shards: 1, IsChecklist: true}))
+	f := must(campaignfolder.Create(t.TempDir(), campaignfolder.Manifest{System: "shop", Shard: 1, Shards: 1, IsChecklist: true}))
 	entries := shopEntries(suffix)
-	found := huntfolder.Example{Scenario: "found.yaml", Command: "harness test shop.yaml", Faults: 1}
+	found := campaignfolder.Example{Scenario: "found.yaml", Command: "harness test shop.yaml", Faults: 1}
 	err := errors.Join(
-		f.SaveChecklist(huntfolder.Checklist{Entries: entries, Seconds: 90}),
-		f.SaveFailure(huntfolder.Failure{Cause: "twice", Item: entries[1].Name(), Summary: entries[1].Text, Found: found}),
+		f.SaveChecklist(campaignfolder.Checklist{Entries: entries, Seconds: 90}),
+		f.SaveFailure(campaignfolder.Failure{Cause: "twice", Item: entries[1].Name(), Summary: entries[1].Text, Found: found}),
 		os.WriteFile(filepath.Join(f.FailureDir("twice"), found.Scenario), []byte("steps: []"), 0o644),
-		f.Add(huntfolder.Run{Number: 1, Verdict: check.Pass, Warnings: []huntfolder.Warning{{Check: "leaks", Text: "`api` keeps sockets" + suffix}}}),
+		f.Add(campaignfolder.Run{Number: 1, Verdict: check.Pass, Warnings: []campaignfolder.Warning{{Check: "leaks", Text: "`api` keeps sockets" + suffix}}}),
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -110,19 +110,19 @@ func TestList_OneBugIsOneFinding(t *testing.T) {
 
 func TestList_OtherEndings(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(*Hunt, *listed.Result)
+		change func(*View, *listed.Result)
 		want   map[string]int
 	}{
 		"in a hunt": {
-			func(h *Hunt, _ *listed.Result) { h.Manifest.IsChecklist = false },
+			func(h *View, _ *listed.Result) { h.Manifest.IsChecklist = false },
 			map[string]int{"\nfail ": 1, "\n✗ ": 0, "came late": 1, "done: twice": 1, "; 2 warnings": 1},
 		},
 		"without attempts": {
-			func(_ *Hunt, e *listed.Result) { e.Attempts, e.Sites = nil, nil },
+			func(_ *View, e *listed.Result) { e.Attempts, e.Sites = nil, nil },
 			map[string]int{"\n✗ ": 1, "call:": 0, "hidden faults": 0, "samples": 0},
 		},
 		"with a cause for each fault": {
-			func(_ *Hunt, e *listed.Result) { e.Cause = e.Name() },
+			func(_ *View, e *listed.Result) { e.Cause = e.Name() },
 			map[string]int{"\n✗ ": 2, "\n! ": 2},
 		},
 	} {
@@ -194,11 +194,11 @@ func TestLine_AChecklistHasOneLineWithoutSteps(t *testing.T) {
 func TestEnding_OfAnInterruptedHuntAgreesWithItsList(t *testing.T) {
 	lost := request.Aim{From: "api", To: "pay", Name: "POST /charges", Then: request.LoseReply}
 	held := request.Aim{From: "api", To: "pay", Name: "POST /charges", Then: request.Hold}
-	f := must(huntfolder.Create(t.TempDir(), huntfolder.Manifest{System: "shop", Shard: 1, Shards: 1}))
+	f := must(campaignfolder.Create(t.TempDir(), campaignfolder.Manifest{System: "shop", Shard: 1, Shards: 1}))
 	survived := listed.Result{Fault: listed.Fault{Aim: lost}, Standing: listed.Survived}
 	err := errors.Join(
-		f.Add(huntfolder.Run{Number: 1, Verdict: check.Pass, NewAims: []request.Aim{lost, held}}),
-		f.SaveChecklist(huntfolder.Checklist{Entries: []listed.Result{survived}}),
+		f.Add(campaignfolder.Run{Number: 1, Verdict: check.Pass, NewAims: []request.Aim{lost, held}}),
+		f.SaveChecklist(campaignfolder.Checklist{Entries: []listed.Result{survived}}),
 	)
 	var ending strings.Builder
 	if err := errors.Join(err, must(Read(f)).WriteEnding(&ending)); err != nil {

@@ -25,8 +25,8 @@ type packageCoverage struct {
 func (p packageCoverage) Missed() int { return p.All - p.Reached }
 
 // coverage puts the most used packages first. A gap there says more than a library that the system never needs.
-func (h *Hunt) coverage() (c coverage) {
-	for name, functions := range h.Coverage {
+func (v *View) coverage() (c coverage) {
+	for name, functions := range v.Coverage {
 		p := packageCoverage{Name: name, All: len(functions)}
 		for function, reached := range functions {
 			if reached {

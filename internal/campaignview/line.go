@@ -11,7 +11,7 @@ import (
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/checklist/listpage"
 	"whitewater/internal/report/brief"
@@ -117,7 +117,7 @@ func (l *Line) NotStarted(cause string) {
 }
 
 // Found announces a failure.
-func (l *Line) Found(f huntfolder.Failure) {
+func (l *Line) Found(f campaignfolder.Failure) {
 	if f.Item != "" {
 		l.show(fmt.Sprintf("found after %.0fs, at %s: %s", f.At, f.Item, brief.Line(f.Summary)), true)
 		return

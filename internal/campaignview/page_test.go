@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 )
 
@@ -24,28 +24,28 @@ func must[T any](value T, err error) T {
 }
 
 // sample returns a hunt with something in every section. Each text of the user or the system ends with suffix.
-func sample(t *testing.T, dir, suffix string) *Hunt {
+func sample(t *testing.T, dir, suffix string) *View {
 	t.Helper()
-	f := must(huntfolder.Create(dir, huntfolder.Manifest{
+	f := must(campaignfolder.Create(dir, campaignfolder.Manifest{
 		System: "etcd" + suffix, Seed: 7, Shard: 1, Shards: 1, Again: "harness hunt etcd" + suffix,
 		Faults: []string{"kill" + suffix, "pause" + suffix}, Unavailable: map[string]string{"clock" + suffix: "needs machines" + suffix},
 	}))
 	cause, scenario := "durability"+suffix, "small #1.yaml"
-	failure := huntfolder.Failure{
+	failure := campaignfolder.Failure{
 		Cause: cause, Summary: "2 writes are lost" + suffix, Run: 2, At: 75,
-		Found:    huntfolder.Example{Report: "found.html"},
-		Smallest: &huntfolder.Example{Scenario: scenario, Report: "report?.html", Faults: 1, Clients: 2, Seconds: 3, Failed: 9, Tried: 10, Otherwise: 1, OtherCauses: []string{"crash: no\nlog"}, Command: "printf %s"},
+		Found:    campaignfolder.Example{Report: "found.html"},
+		Smallest: &campaignfolder.Example{Scenario: scenario, Report: "report?.html", Faults: 1, Clients: 2, Seconds: 3, Failed: 9, Tried: 10, Otherwise: 1, OtherCauses: []string{"crash: no\nlog"}, Command: "printf %s"},
 	}
 	errs := []error{f.SaveFailure(failure)}
 	for _, name := range []string{scenario, "report?.html", "found.html"} {
 		errs = append(errs, os.WriteFile(filepath.Join(f.FailureDir(cause), name), []byte("steps:\n  - kill: leader"+suffix+"\n"), 0o644))
 	}
-	for i, r := range []huntfolder.Run{
-		{Verdict: check.Pass, Faults: map[string]int{"kill" + suffix: 3}, Hit: []string{"sync wal" + suffix}, New: huntfolder.Reached{States: []string{"a"}, Points: []string{"sync wal" + suffix, "rename snap" + suffix}}},
-		{Verdict: check.Fail, Cause: cause, New: huntfolder.Reached{States: []string{"b"}}},
+	for i, r := range []campaignfolder.Run{
+		{Verdict: check.Pass, Faults: map[string]int{"kill" + suffix: 3}, Hit: []string{"sync wal" + suffix}, New: campaignfolder.Reached{States: []string{"a"}, Points: []string{"sync wal" + suffix, "rename snap" + suffix}}},
+		{Verdict: check.Fail, Cause: cause, New: campaignfolder.Reached{States: []string{"b"}}},
 		{
-			Verdict: check.Fail, Cause: cause, Properties: huntfolder.Shown{Held: []string{"a"}},
-			Declared: []huntfolder.Property{{Key: "a", Kind: "always" + suffix, Message: "paid" + suffix, Code: "a.go:1" + suffix}, {Key: "b", Message: "retried"}},
+			Verdict: check.Fail, Cause: cause, Properties: campaignfolder.Shown{Held: []string{"a"}},
+			Declared: []campaignfolder.Property{{Key: "a", Kind: "always" + suffix, Message: "paid" + suffix, Code: "a.go:1" + suffix}, {Key: "b", Message: "retried"}},
 		},
 		{Verdict: check.Fail, Cause: "node-exit: panic" + suffix, Summary: "n1 exited" + suffix},
 		{Verdict: check.Fail, Cause: "progress" + suffix, Summary: "no write for 9 s" + suffix, Known: true},
@@ -62,7 +62,7 @@ func sample(t *testing.T, dir, suffix string) *Hunt {
 	return must(Read(f))
 }
 
-func render(t *testing.T, h *Hunt) (page, ending string) {
+func render(t *testing.T, h *View) (page, ending string) {
 	t.Helper()
 	var p, e bytes.Buffer
 	if err := h.WritePage(&p); err != nil {
@@ -111,7 +111,7 @@ func TestWrite_Everything(t *testing.T) {
 func TestWrite_FoldsOnlyLongScenarios(t *testing.T) {
 	for suffix, folded := range map[string]bool{"": false, strings.Repeat("\n  - kill: n1", 20): true} {
 		h := sample(t, t.TempDir(), "")
-		file := filepath.Join(must(huntfolder.Open(h.dir)).FailureDir("durability"), "small #1.yaml")
+		file := filepath.Join(must(campaignfolder.Open(h.dir)).FailureDir("durability"), "small #1.yaml")
 		if err := os.WriteFile(file, []byte("steps:"+suffix), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -144,13 +144,13 @@ func TestWrite_ShowsNoFileOutsideTheFailure(t *testing.T) {
 
 func TestWritePage_StaysSmall(t *testing.T) {
 	const runs = 100_000
-	h := &Hunt{Summary: huntfolder.Summary{Verdict: check.Fail, Runs: runs, Seconds: runs}, dir: t.TempDir()}
+	h := &View{Summary: campaignfolder.Summary{Verdict: check.Fail, Runs: runs, Seconds: runs}, dir: t.TempDir()}
 	for i := range runs {
-		h.Growth = append(h.Growth, huntfolder.Total{At: float64(i), States: i, Lines: i, Points: i})
+		h.Growth = append(h.Growth, campaignfolder.Total{At: float64(i), States: i, Lines: i, Points: i})
 		if i%10 == 0 {
-			g := huntfolder.Group{Cause: fmt.Sprint("cause ", i), Summary: strings.Repeat("long ", 200), Runs: 1}
+			g := campaignfolder.Group{Cause: fmt.Sprint("cause ", i), Summary: strings.Repeat("long ", 200), Runs: 1}
 			h.Failures, h.Known, h.Unknowns = append(h.Failures, g), append(h.Known, g), append(h.Unknowns, g)
-			h.Points = append(h.Points, huntfolder.Count{Name: fmt.Sprint("point ", i), Times: max(0, runs/2-i)})
+			h.Points = append(h.Points, campaignfolder.Count{Name: fmt.Sprint("point ", i), Times: max(0, runs/2-i)})
 		}
 	}
 	page, ending := render(t, h)
@@ -161,7 +161,7 @@ func TestWritePage_StaysSmall(t *testing.T) {
 }
 
 func TestWrite_EmptyHunt(t *testing.T) {
-	h := must(Read(must(huntfolder.Create(t.TempDir(), huntfolder.Manifest{Shards: 3}))))
+	h := must(Read(must(campaignfolder.Create(t.TempDir(), campaignfolder.Manifest{Shards: 3}))))
 	page, ending := render(t, h)
 	wantInOrder(t, page, `<header class="unknown">`, "No run has ended", "No runs of shards 1-3 of 3")
 	wantInOrder(t, ending, "missing no runs of shards 1-3 of 3", "unknown no run has ended")
@@ -172,7 +172,7 @@ func TestWrite_EmptyHunt(t *testing.T) {
 
 func TestWrite_AdviceForARareFailure(t *testing.T) {
 	for failed, advised := range map[int]bool{5: true, 6: false} {
-		group := huntfolder.Group{Failure: &huntfolder.Failure{Smallest: &huntfolder.Example{Failed: failed, Tried: 10}}}
+		group := campaignfolder.Group{Failure: &campaignfolder.Failure{Smallest: &campaignfolder.Example{Failed: failed, Tried: 10}}}
 		if size := sample(t, t.TempDir(), "").exampleOf(group).Size; strings.Contains(size, "longer --shrink-for") != advised {
 			t.Error(size)
 		}

@@ -4,20 +4,20 @@ import (
 	"fmt"
 	"strings"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/report/brief"
 )
 
 // property is a row in the table of properties.
 type property struct {
-	huntfolder.Tally
+	campaignfolder.Tally
 	Class string // its colour
 	Runs  string // in how many runs it did what
 }
 
-func (h *Hunt) properties() (rows []property) {
-	classes := map[string]string{huntfolder.Held: "pass", huntfolder.Broken: "fail", huntfolder.NeverReached: "unknown", huntfolder.Excused: "unknown"}
-	for _, t := range h.Properties {
+func (v *View) properties() (rows []property) {
+	classes := map[string]string{campaignfolder.Held: "pass", campaignfolder.Broken: "fail", campaignfolder.NeverReached: "unknown", campaignfolder.Excused: "unknown"}
+	for _, t := range v.Properties {
 		var parts []string
 		add := func(words string, runs int) {
 			if runs > 0 {
@@ -34,14 +34,14 @@ func (h *Hunt) properties() (rows []property) {
 }
 
 // propertyCounts returns a text such as "6 held, 0 broken, 1 never reached".
-func (h *Hunt) propertyCounts() string {
+func (v *View) propertyCounts() string {
 	n := map[string]int{}
-	for _, t := range h.Properties {
+	for _, t := range v.Properties {
 		n[t.Outcome]++
 	}
-	text := fmt.Sprintf("%d held, %d broken, %d never reached", n[huntfolder.Held], n[huntfolder.Broken], n[huntfolder.NeverReached])
-	if n[huntfolder.Excused] > 0 {
-		text += fmt.Sprintf(", %d inconclusive", n[huntfolder.Excused])
+	text := fmt.Sprintf("%d held, %d broken, %d never reached", n[campaignfolder.Held], n[campaignfolder.Broken], n[campaignfolder.NeverReached])
+	if n[campaignfolder.Excused] > 0 {
+		text += fmt.Sprintf(", %d inconclusive", n[campaignfolder.Excused])
 	}
 	return text
 }

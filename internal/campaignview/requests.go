@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/network/request"
 	"whitewater/internal/report/brief"
 )
@@ -25,7 +25,7 @@ const (
 	failed
 )
 
-func standingOf(a huntfolder.Attempts) standing {
+func standingOf(a campaignfolder.Attempts) standing {
 	switch {
 	case a.Failure != nil:
 		return failed
@@ -57,12 +57,12 @@ type requestCell struct {
 }
 
 // requestRows has a cell for each of request.Actions. Requests with failures come first, and then those that were tried.
-func (h *Hunt) requestRows(ofFirstStart bool) brief.List[*requestRow] {
+func (v *View) requestRows(ofFirstStart bool) brief.List[*requestRow] {
 	rows, actions := map[request.Aim]*requestRow{}, request.Actions()
-	for a, attempts := range h.Requests {
+	for a, attempts := range v.Requests {
 		column := slices.Index(actions, a.Then)
 		isFolded := a.FirstStart && attempts.Failure == nil
-		if column < 0 || isFolded != ofFirstStart || h.Manifest.IsChecklist { // the first is from a later release
+		if column < 0 || isFolded != ofFirstStart || v.Manifest.IsChecklist { // the first is from a later release
 			continue
 		}
 		if a.Then = ""; rows[a] == nil {
@@ -72,7 +72,7 @@ func (h *Hunt) requestRows(ofFirstStart bool) brief.List[*requestRow] {
 		cell.Standing = standingOf(attempts)
 		rows[a].best = max(rows[a].best, cell.Standing)
 		if f := attempts.Failure; f != nil {
-			_, cell.Link = h.locate(f.Cause, f.Best().Report)
+			_, cell.Link = v.locate(f.Cause, f.Best().Report)
 			rows[a].failures++
 		}
 	}
@@ -95,19 +95,19 @@ func (r *requestRow) When() string {
 }
 
 // requestCounts says in one line how far the actions at requests have been tried.
-func (h *Hunt) requestCounts() string {
+func (v *View) requestCounts() string {
 	var counts [failed + 1]int
-	for _, a := range h.Requests {
+	for _, a := range v.Requests {
 		counts[standingOf(a)]++
 	}
 	rest := untried.String()
-	if counts[untried] > 0 && h.Checklist != nil && h.Checklist.Unfinished() == 0 { // a search has more of them than its list
+	if counts[untried] > 0 && v.Checklist != nil && v.Checklist.Unfinished() == 0 { // a search has more of them than its list
 		rest = "left to the search after the checklist"
 	}
 	blamed := brief.Digits(counts[failed]) + " failed"
-	if counts[failed] == 0 && len(h.Failures) > 0 { // it has other faults, or is not shrunk yet
+	if counts[failed] == 0 && len(v.Failures) > 0 { // it has other faults, or is not shrunk yet
 		blamed = "none blamed for a failure"
 	}
-	return fmt.Sprintf("%s at requests: %s survived, %s, %s undecided, %s %s", brief.Count(len(h.Requests), "possible fault"),
+	return fmt.Sprintf("%s at requests: %s survived, %s, %s undecided, %s %s", brief.Count(len(v.Requests), "possible fault"),
 		brief.Digits(counts[survived]), blamed, brief.Digits(counts[undecided]), brief.Digits(counts[untried]), rest)
 }

@@ -5,16 +5,16 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/network/request"
 )
 
 func TestPage_BoundsTheRequests(t *testing.T) {
-	h := Hunt{dir: t.TempDir()}
+	h := View{dir: t.TempDir()}
 	h.Verdict = "pass"
-	h.Requests = map[request.Aim]huntfolder.Attempts{{Name: "z<last>", Then: request.Lose}: {Failure: &huntfolder.Failure{}}}
+	h.Requests = map[request.Aim]campaignfolder.Attempts{{Name: "z<last>", Then: request.Lose}: {Failure: &campaignfolder.Failure{}}}
 	for i := range 9999 {
-		h.Requests[request.Aim{Name: fmt.Sprint(i), Then: request.Hold}] = huntfolder.Attempts{}
+		h.Requests[request.Aim{Name: fmt.Sprint(i), Then: request.Hold}] = campaignfolder.Attempts{}
 	}
 	var page strings.Builder
 	if err := h.WritePage(&page); err != nil || page.Len() > 300<<10 {

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/report/brief"
 	"whitewater/internal/runfolder"
 )
@@ -22,15 +22,15 @@ type warning struct {
 	Report, Link string // path and relative URL; "": there is none
 }
 
-func (h *Hunt) warnings() (all []warning) {
-	for _, g := range h.Warnings {
-		w := warning{Check: brief.Line(g.Check), Text: brief.Headline(g.Text), When: frequency(huntfolder.Group{Runs: g.Runs, First: g.First, At: g.At})}
+func (v *View) warnings() (all []warning) {
+	for _, g := range v.Warnings {
+		w := warning{Check: brief.Line(g.Check), Text: brief.Headline(g.Text), When: frequency(campaignfolder.Group{Runs: g.Runs, First: g.First, At: g.At})}
 		if len(g.After) > 0 {
 			w.When += "; after " + brief.Line(strings.Join(g.After, ", "))
 		}
 		report := filepath.Join(g.Folder, runfolder.ReportFile)
-		if _, err := os.Stat(filepath.Join(h.dir, report)); g.Folder != "" && err == nil {
-			w.Report, w.Link = filepath.Join(h.dir, report), (&url.URL{Path: report}).EscapedPath()
+		if _, err := os.Stat(filepath.Join(v.dir, report)); g.Folder != "" && err == nil {
+			w.Report, w.Link = filepath.Join(v.dir, report), (&url.URL{Path: report}).EscapedPath()
 		}
 		all = append(all, w)
 	}
@@ -38,16 +38,16 @@ func (h *Hunt) warnings() (all []warning) {
 }
 
 // warningCount counts the distinct warnings, with or without a fault of the checklist.
-func (h *Hunt) warningCount() int { return len(h.list().Warned()) + len(h.Warnings) }
+func (v *View) warningCount() int { return len(v.list().Warned()) + len(v.Warnings) }
 
 // resultWarnings returns the warnings in the form that a scenario's result has.
-func (h *Hunt) resultWarnings() (all []runfolder.Warning) {
-	if !h.isList() {
-		for _, c := range h.list().Warned() {
+func (v *View) resultWarnings() (all []runfolder.Warning) {
+	if !v.isList() {
+		for _, c := range v.list().Warned() {
 			all = append(all, runfolder.Warning{Check: "checklist", Text: brief.Line(c.Happened()) + ": " + brief.Headline(c.Text)})
 		}
 	}
-	for _, w := range brief.Cut(h.warnings(), maxGroups).Shown {
+	for _, w := range brief.Cut(v.warnings(), maxGroups).Shown {
 		all = append(all, runfolder.Warning{Check: w.Check, Text: fmt.Sprintf("%s (%s)", w.Text, w.When)})
 	}
 	return all

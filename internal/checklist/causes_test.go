@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/memory"
 	"whitewater/internal/check"
@@ -68,7 +68,7 @@ func named(run []request.Record, name string) (all []*request.Record) {
 func asTheyAre([]request.Record) {}
 
 // changedSites returns the sites that a list takes for new or changed, each as "request in call".
-func changedSites(t *testing.T, folder *huntfolder.Folder) (names []string) {
+func changedSites(t *testing.T, folder *campaignfolder.Folder) (names []string) {
 	t.Helper()
 	for _, e := range wantList(t, folder, check.Pass, listed.Failed).Checklist.Entries {
 		for n, site := range e.Sites {

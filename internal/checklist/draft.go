@@ -58,7 +58,7 @@ func (d *draft) add(folder *runfolder.Folder, commands runfolder.Commands, sourc
 		d.templates = d.templates[:len(d.templates)-1]
 		return false, err
 	}
-	d.unseen = blindspot.Union(d.unseen, d.traffic.Set(source.Drawer.System.Roles, source.Completed))
+	d.unseen = blindspot.Union(d.unseen, d.traffic.Set(source.Repertoire.System.Roles, source.Completed))
 	return true, err
 }
 
@@ -85,7 +85,7 @@ func (r *surveying) withEachTest(folder *runfolder.Folder, selection runfolder.S
 	if len(selection.Tests) == 0 {
 		return nil, nil
 	}
-	reach, err := survey.NewReach(servicesOf(l.c.Drawer.System), selection.Tests, folder.EachRequest)
+	reach, err := survey.NewReach(servicesOf(l.c.Repertoire.System), selection.Tests, folder.EachRequest)
 	if err != nil {
 		return nil, err
 	}

@@ -11,8 +11,8 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
@@ -55,7 +55,7 @@ func (e *endedRun) ResultOfKnown(first trial.Symptom) listed.Result {
 	}
 	for _, f := range result.Findings {
 		isDoubt := runfolder.IsDoubt(f)
-		isKnownDoubt := isDoubt && k.Knows(trial.SymptomOf(f).After(e.list.c.Drawer.System, result.Faults))
+		isKnownDoubt := isDoubt && k.Knows(trial.SymptomOf(f).After(e.list.c.Repertoire.System, result.Faults))
 		if f.Verdict != check.Unknown || isKnownDoubt {
 			continue
 		}
@@ -111,15 +111,15 @@ func (e *endedRun) Record(result runfolder.Result, doubts []trial.Doubt) (err er
 	ran.Result = result
 	ran.Doubts = doubts
 	if result.Verdict == check.Unknown && !e.since.IsZero() {
-		err = e.list.c.KeepWarned(&huntfolder.Run{Warnings: campaign.WarningsOf(ran.Spec.Plan, result)}, e.Dir)
+		err = e.list.c.KeepWarned(&campaignfolder.Run{Warnings: campaign.WarningsOf(ran.Spec.Plan, result)}, e.Dir)
 	}
-	return errors.Join(err, e.Course.Record(ran, result.Faults, findings.Blame{Since: e.since}), e.Discard())
+	return errors.Join(err, e.LiveRun.Record(ran, result.Faults, findings.Blame{Since: e.since}), e.Discard())
 }
 
 func (e *endedRun) KeepFinding(i listed.Fault, s trial.Symptom) (cause string, _ error) {
 	ran := e.ran
 	ran.Spec.Plan = describedAs(ran.Spec.Plan, i)
-	err := e.Course.Record(ran, ran.Result.Faults, findings.Blame{Fault: i.Name(), Symptom: s, Since: e.BeginSearch(false)})
+	err := e.LiveRun.Record(ran, ran.Result.Faults, findings.Blame{Fault: i.Name(), Symptom: s, Since: e.BeginSearch(false)})
 	return e.Run.Cause, err
 }
 

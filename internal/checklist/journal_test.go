@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
@@ -19,7 +19,7 @@ import (
 
 func keepRuns(o *checklist.Options) { o.KeepsRuns = true }
 
-func decisionsIn(t *testing.T, folder *huntfolder.Folder) []listed.Decision {
+func decisionsIn(t *testing.T, folder *campaignfolder.Folder) []listed.Decision {
 	t.Helper()
 	decisions, err := folder.Decisions()
 	if err != nil || len(decisions) == 0 {
@@ -30,7 +30,7 @@ func decisionsIn(t *testing.T, folder *huntfolder.Folder) []listed.Decision {
 
 func TestJournal_LeadsFromEachMarkToItsRunsAfterAMerge(t *testing.T) {
 	w := world{bugs: []bug{doubtAt("slow", charge)}, changeList: keepRuns}
-	shards := []*huntfolder.Folder{listFolder(t, 1, 2), listFolder(t, 2, 2)}
+	shards := []*campaignfolder.Folder{listFolder(t, 1, 2), listFolder(t, 2, 2)}
 	count := 0
 	for n, shard := range shards {
 		w.call(t, shard)
@@ -89,7 +89,7 @@ func TestJournal_GoesOnAfterADiscardedRoundAndATornLine(t *testing.T) {
 	if len(told) != 1 || told[0] != before[0].Reason {
 		t.Errorf("the user was told %q, and the journal has %+v", told, before)
 	}
-	path := filepath.Join(folder.Dir, huntfolder.DecisionsFile)
+	path := filepath.Join(folder.Dir, campaignfolder.DecisionsFile)
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -116,7 +116,7 @@ func TestJournal_GoesOnAfterADiscardedRoundAndATornLine(t *testing.T) {
 func TestJournal_HidesSecrets(t *testing.T) {
 	const token = "s3cr3t-t0ken-4711"
 	withSecrets := func(o *campaign.Options) {
-		o.Drawer.System.Secrets = map[string]string{"TOKEN": token, "ROUTE": "charges"}
+		o.Repertoire.System.Secrets = map[string]string{"TOKEN": token, "ROUTE": "charges"}
 	}
 	folder := world{bugs: []bug{doubtAt("slow for "+token, charge)}, change: withSecrets}.list(t)
 	text := fmt.Sprint(decisionsIn(t, folder))

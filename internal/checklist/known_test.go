@@ -7,7 +7,7 @@ import (
 
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
@@ -18,7 +18,7 @@ func chargedTwice() known.Entry {
 	return known.Entry{Fault: "api → pay: POST /charges: lose-reply", Failed: "books: cart # twice", Reason: "later"}
 }
 
-func (w world) accepting(t *testing.T, folder *huntfolder.Folder, entries ...known.Entry) *huntfolder.Folder {
+func (w world) accepting(t *testing.T, folder *campaignfolder.Folder, entries ...known.Entry) *campaignfolder.Folder {
 	t.Helper()
 	for i, b := range w.bugs {
 		if b.Gists == nil { // as a test command has them
@@ -67,7 +67,7 @@ func TestKnown_TheLifeOfAnEntry(t *testing.T) {
 		}
 
 		w.accepting(t, folder, chargedTwice())
-		for _, f := range []*huntfolder.Folder{folder, merged(t, t.TempDir(), folder)} {
+		for _, f := range []*campaignfolder.Folder{folder, merged(t, t.TempDir(), folder)} {
 			h := wantList(t, f, check.Pass, listed.Known, chargeLost)
 			if h.Checklist.Count(listed.LeftOut) > 0 || strings.Contains(strings.Join(h.Notes, ""), "did not show") {
 				t.Errorf("the notes are %q, and the list is %+v", h.Notes, h.Checklist)

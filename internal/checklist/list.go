@@ -9,8 +9,8 @@ import (
 
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/blindspot"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/memory"
 	"whitewater/internal/checklist/listdriver"
@@ -49,10 +49,10 @@ type List struct {
 
 	c       *campaign.Campaign
 	o       Options
-	seed    uint64               // all runs share it, so that they choose the same test commands
-	isBrief bool                 // see OpenBrief
-	driver  *listdriver.Driver   // nil until a run has shown the requests
-	stored  huntfolder.Checklist // without its entries, and with the time of the calls before this one
+	seed    uint64                   // all runs share it, so that they choose the same test commands
+	isBrief bool                     // see OpenBrief
+	driver  *listdriver.Driver       // nil until a run has shown the requests
+	stored  campaignfolder.Checklist // without its entries, and with the time of the calls before this one
 
 	journal *journal
 	memory  *memory.Memory // for the next list; nil until this one is made
@@ -69,7 +69,7 @@ type List struct {
 func Open(c *campaign.Campaign, o Options) (*List, error) {
 	c.For += c.Elapsed()
 	c.Findings.WantsFault = true
-	l := &List{c: c, o: o, draft: newDraft(c.Drawer.System, c.Drawer.Templates)}
+	l := &List{c: c, o: o, draft: newDraft(c.Repertoire.System, c.Repertoire.Templates)}
 	c.Findings.MayWait = l.goesOnFirst
 	return l, l.recall()
 }
@@ -78,7 +78,7 @@ func Open(c *campaign.Campaign, o Options) (*List, error) {
 // The verdict does not wait for its end, so what is unconfirmed by then is recorded as a doubt.
 func OpenBrief(c *campaign.Campaign, o Options) (*List, error) {
 	o.Named = nil // the search has all kinds
-	l := &List{c: c, o: o, draft: newDraft(c.Drawer.System, nil), isBrief: true}
+	l := &List{c: c, o: o, draft: newDraft(c.Repertoire.System, nil), isBrief: true}
 	return l, l.recall()
 }
 
@@ -110,7 +110,7 @@ func (l *List) recall() error {
 func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
 	c := l.c
 	o := listdriver.Options{
-		Drawer: c.Drawer, Copies: c.Parallel, BusyCopies: c.Parallel, First: c.First, MayStayOpen: l.isBrief, HalveFor: c.ShrinkFor,
+		Repertoire: c.Repertoire, Copies: c.Parallel, BusyCopies: c.Parallel, First: c.First, MayStayOpen: l.isBrief, HalveFor: c.ShrinkFor,
 		IsKnown: c.Findings.Knows, Recall: l.withPast, Suspected: l.o.Suspected, Judged: l.o.Judged,
 		Decided: l.journal.add, Dropped: l.tellDropped,
 	}
@@ -120,7 +120,7 @@ func (l *List) newDriver(earlier []listed.Result) *listdriver.Driver {
 	if c.Idle != nil {
 		o.Copies = math.MaxInt // a suspect gets a further run
 		o.BusyCopies = campaign.MostTimesParallel * c.Parallel
-		if system.HasSuite(c.Drawer.System) {
+		if system.HasSuite(c.Repertoire.System) {
 			o.BusyCopies = max(1, c.Parallel/2)
 		}
 	}
@@ -243,7 +243,7 @@ func (l *List) goesOnFirst() bool {
 }
 
 // proves reports whether the list itself shows that a failure needs its fault, and no instrument.
-func (l *List) proves(f huntfolder.Failure) bool {
+func (l *List) proves(f campaignfolder.Failure) bool {
 	if f.Item == "" || l.driver == nil {
 		return f.Item != ""
 	}

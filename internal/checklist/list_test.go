@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
@@ -24,7 +24,7 @@ const (
 	commit, commitLost   = "COMMIT after INSERT INTO orders", "api → db: COMMIT after INSERT INTO orders: reply lost"
 )
 
-func (w world) list(t *testing.T) *huntfolder.Folder {
+func (w world) list(t *testing.T) *campaignfolder.Folder {
 	t.Helper()
 	folder := listFolder(t, 1, 1)
 	w.call(t, folder)
@@ -41,9 +41,9 @@ func doubtAt(summary string, requests ...string) bug {
 	return b
 }
 
-func merged(t *testing.T, out string, shards ...*huntfolder.Folder) *huntfolder.Folder {
+func merged(t *testing.T, out string, shards ...*campaignfolder.Folder) *campaignfolder.Folder {
 	t.Helper()
-	folder, err := huntfolder.Merge(out, shards, "")
+	folder, err := campaignfolder.Merge(out, shards, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -177,14 +177,14 @@ func TestList_ShardsShareTheFaults(t *testing.T) {
 	one, other := listFolder(t, 1, 2), listFolder(t, 2, 2)
 	world{}.call(t, one)
 	wantList(t, merged(t, t.TempDir(), one), check.Unknown, listed.Untried)
-	if err := other.Add(huntfolder.Run{Number: 2, Verdict: check.Unknown}); err != nil { // it has ended before it had a list
+	if err := other.Add(campaignfolder.Run{Number: 2, Verdict: check.Unknown}); err != nil { // it has ended before it had a list
 		t.Fatal(err)
 	}
 	wantList(t, merged(t, t.TempDir(), one, other), check.Unknown, listed.Untried)
 
 	world{}.call(t, other)
 	sizes := 0
-	for _, shard := range []*huntfolder.Folder{one, other} {
+	for _, shard := range []*campaignfolder.Folder{one, other} {
 		sizes += wantList(t, shard, check.Pass, listed.Untried).Checklist.Size()
 	}
 	whole := wantList(t, world{}.list(t), check.Pass, listed.Untried).Checklist.Size()
@@ -193,7 +193,7 @@ func TestList_ShardsShareTheFaults(t *testing.T) {
 		t.Errorf("of %d faults, the shards have %d, and their merge has %d: %q", whole, sizes, h.Checklist.Size(), h.Notes)
 	}
 
-	if err := other.SaveChecklist(huntfolder.Checklist{}); err != nil {
+	if err := other.SaveChecklist(campaignfolder.Checklist{}); err != nil {
 		t.Fatal(err)
 	}
 	own, err := one.Checklist()
@@ -261,7 +261,7 @@ func TestList_AFaultKeepsItsScenarioBesideALikeFailure(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := folder.SaveFailure(huntfolder.Failure{Cause: "books", Key: failures[0].Key, Triggers: failures[0].Triggers}); err != nil {
+	if err := folder.SaveFailure(campaignfolder.Failure{Cause: "books", Key: failures[0].Key, Triggers: failures[0].Triggers}); err != nil {
 		t.Fatal(err)
 	}
 	var ending strings.Builder

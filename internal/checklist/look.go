@@ -18,7 +18,7 @@ import (
 
 // commandsIn reads what the test commands of a run have done, without its secrets.
 func (l *List) commandsIn(folder *runfolder.Folder) (runfolder.Commands, error) {
-	if err := runfolder.HideSecretsOfCommands(folder, l.c.Drawer.System); err != nil {
+	if err := runfolder.HideSecretsOfCommands(folder, l.c.Repertoire.System); err != nil {
 		return runfolder.Commands{}, err
 	}
 	return folder.Commands()
@@ -28,7 +28,7 @@ func (l *List) commandsIn(folder *runfolder.Folder) (runfolder.Commands, error) 
 func (l *List) lookAt(folder *runfolder.Folder, commands runfolder.Commands, withRequests bool) (look listdriver.Look, err error) {
 	look.ChecksWrite = slices.ContainsFunc(commands.Executions, testcmd.IsCheckThatWrote)
 	look.Attempts = judge.Attempts(commands)
-	look.HasAllChecks = l.c.Drawer.System.Has(system.NoLoad) || campaign.ChecksEachRound(commands)
+	look.HasAllChecks = l.c.Repertoire.System.Has(system.NoLoad) || campaign.ChecksEachRound(commands)
 	if withRequests {
 		look.Source, err = l.survey(folder, commands)
 	}
@@ -38,16 +38,16 @@ func (l *List) lookAt(folder *runfolder.Folder, commands runfolder.Commands, wit
 // survey reads the requests of a run.
 func (l *List) survey(folder *runfolder.Folder, commands runfolder.Commands) (survey.Source, error) {
 	l.c.Lock()
-	drawer := l.c.Drawer // another run may take the disk faults out
+	allowed := l.c.Repertoire // another run may take the disk faults out
 	l.c.Unlock()
-	sys := drawer.System
+	sys := allowed.System
 	s := survey.NewSurvey(servicesOf(sys))
 	s.FollowCalls(baselineOf(sys, commands))
 	requestsErr := folder.EachRequest(s.Add)
 	s.End()
 	totals, totalsErr := folder.RequestTotals()
 	services, servicesErr := folder.Services()
-	source := survey.Source{Drawer: drawer, Survey: s, Totals: totals, WithForgotten: !l.isBrief}
+	source := survey.Source{Repertoire: allowed, Survey: s, Totals: totals, WithForgotten: !l.isBrief}
 	for _, name := range slices.Sorted(maps.Keys(services)) {
 		if services[name].Completed {
 			source.Completed = append(source.Completed, name)

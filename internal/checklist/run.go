@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist/listdriver"
@@ -28,7 +28,7 @@ var ErrLastCheckpoint = errors.New("the user has interrupted the list")
 
 // listRun is one run of a list. The campaign's lock guards it.
 type listRun struct {
-	*campaign.Course
+	*campaign.LiveRun
 	list *List
 	role role
 	end  time.Time // when the run is cancelled; zero: never
@@ -70,13 +70,13 @@ type pause struct {
 }
 
 // begin returns nil if there is nothing to do.
-func (l *List) begin(course *campaign.Course) (*listRun, error) {
+func (l *List) begin(live *campaign.LiveRun) (*listRun, error) {
 	l.c.Lock()
 	defer l.c.Unlock()
 	if !l.HasRun() {
 		return nil, nil
 	}
-	r := &listRun{Course: course, list: l}
+	r := &listRun{LiveRun: live, list: l}
 	if l.driver == nil {
 		return r, r.beginSurvey()
 	}
@@ -87,8 +87,8 @@ func (l *List) begin(course *campaign.Course) (*listRun, error) {
 }
 
 // Run makes a survey, or runs a copy of the system with some faults.
-func (l *List) Run(ctx context.Context, course *campaign.Course) error {
-	r, err := l.begin(course)
+func (l *List) Run(ctx context.Context, live *campaign.LiveRun) error {
+	r, err := l.begin(live)
 	if r == nil || err != nil {
 		return err
 	}
@@ -122,7 +122,7 @@ func (r *listRun) keep() error {
 	if err := c.Folder.KeepRun(r.Run.Number, r.Dir); err != nil {
 		return err
 	}
-	return c.Findings.ReportOn(filepath.Join(c.Folder.Dir, huntfolder.KeptRunPath(r.Run.Number)))
+	return c.Findings.ReportOn(filepath.Join(c.Folder.Dir, campaignfolder.KeptRunPath(r.Run.Number)))
 }
 
 // finish concludes a run that has ended with a verdict, and abandons any other.

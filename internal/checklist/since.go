@@ -9,8 +9,8 @@ import (
 
 	"whitewater/internal/base/secret"
 	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/memory"
 )
@@ -31,7 +31,7 @@ func (l *List) withPast(f listed.Fault) listed.Fault {
 func (l *List) earlierFollowUps() []listed.Fault {
 	return slices.DeleteFunc(l.earlier().FollowUps(), func(f listed.Fault) bool {
 		isAtItsCause := func(other listed.Fault) bool { return other.Template == f.Template && other.LeavesAs(*f.After) }
-		return !slices.ContainsFunc(l.draft.faults, isAtItsCause) || !l.c.Drawer.Draws(f.Aim.Then)
+		return !slices.ContainsFunc(l.draft.faults, isAtItsCause) || !l.c.Repertoire.Draws(f.Aim.Then)
 	})
 }
 
@@ -77,16 +77,16 @@ func (l *List) beginMemory() {
 	l.memory = memory.New(l.c.Folder.Manifest.System)
 	l.memory.Suite = l.suite
 	maps.Copy(l.memory.Faults, earlier.Faults)
-	if earlier.HasUnblamed || (len(l.c.Drawer.Without) > 0 && !earlier.Suite.Equals(l.suite)) {
+	if earlier.HasUnblamed || (len(l.c.Repertoire.Without) > 0 && !earlier.Suite.Equals(l.suite)) {
 		l.memory.ChangeAll()
 	}
 }
 
-func (l *List) saveMemory(list huntfolder.Checklist) error {
+func (l *List) saveMemory(list campaignfolder.Checklist) error {
 	if l.isBrief {
 		return nil
 	}
-	m, hider := l.c.Folder.Manifest, secret.New(l.c.Drawer.System.Secrets)
+	m, hider := l.c.Folder.Manifest, secret.New(l.c.Repertoire.System.Secrets)
 	results := slices.Clone(list.Entries)
 	for _, f := range list.Others {
 		results = append(results, listed.Result{Fault: f})
@@ -96,7 +96,7 @@ func (l *List) saveMemory(list huntfolder.Checklist) error {
 		l.memory.Note(r, m.Started, l.costOf(r), hider.Hide)
 		faults = append(faults, r.Fault)
 	}
-	if list.Unfinished() == 0 && len(l.c.Drawer.Without) == 0 {
+	if list.Unfinished() == 0 && len(l.c.Repertoire.Without) == 0 {
 		l.memory.KeepOnly(faults)
 	}
 	return l.c.Folder.SaveMemory(l.memory)

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/memory"
 	"whitewater/internal/campaignview"
@@ -22,7 +22,7 @@ import (
 )
 
 // onDay makes a list that begins on a day of January, and concludes it as the command does.
-func (w world) onDay(t *testing.T, day int) *huntfolder.Folder {
+func (w world) onDay(t *testing.T, day int) *campaignfolder.Folder {
 	t.Helper()
 	if w.says == nil {
 		w.says = map[string]string{}
@@ -45,7 +45,7 @@ func forFaults(n time.Duration) func(*campaign.Options) {
 	}
 }
 
-func survivors(h *campaignview.Hunt) (names []string) {
+func survivors(h *campaignview.View) (names []string) {
 	for _, e := range h.Checklist.Entries {
 		if e.Standing == listed.Survived {
 			names = append(names, e.Name())
@@ -177,7 +177,7 @@ func TestSince_ShardsDivideTheCostAndTheirMergeRemembersAll(t *testing.T) {
 	w.call(t, one)
 	w.call(t, other)
 	wantList(t, one, check.Pass, listed.Survived, chargeLost)
-	for _, shards := range [][]*huntfolder.Folder{{one, other}, {other, one}} {
+	for _, shards := range [][]*campaignfolder.Folder{{one, other}, {other, one}} {
 		all := merged(t, t.TempDir(), shards...).Memory()
 		if names := all.FindingsOutside(nil); len(all.Faults) != len(m.Faults) || !slices.Equal(names, []string{receiptLost}) {
 			t.Errorf("the merge remembers %d of %d faults, and the findings %q", len(all.Faults), len(m.Faults), names)
@@ -212,7 +212,7 @@ func TestSince_OnlyTheLastShardPaysForLearningTheTests(t *testing.T) {
 	if err := last.SaveMemory(learned); err != nil {
 		t.Fatal(err)
 	}
-	for _, shards := range [][]*huntfolder.Folder{{first, last}, {last, first}} {
+	for _, shards := range [][]*campaignfolder.Folder{{first, last}, {last, first}} {
 		all := merged(t, t.TempDir(), shards...)
 		wantList(t, all, check.Pass, listed.Failed)
 		if names := all.Memory().Suite.Names(); !slices.Equal(names, []string{"learned"}) {
@@ -237,7 +237,7 @@ func TestSince_ItsFileNamesNoRequestAndAForeignOneIsRefused(t *testing.T) {
 		if err := os.WriteFile(path, []byte(contents), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := huntfolder.ReadMemory(path, "shop"); (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
+		if _, err := campaignfolder.ReadMemory(path, "shop"); (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}

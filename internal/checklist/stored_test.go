@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 )
@@ -28,7 +28,7 @@ func TestStored_AListIsContinued(t *testing.T) {
 	const begun = "testdata/8fa93188"
 	dir := t.TempDir()
 	err := os.CopyFS(dir, os.DirFS(begun))
-	folder, openErr := huntfolder.Open(dir)
+	folder, openErr := campaignfolder.Open(dir)
 	if err := errors.Join(err, openErr); err != nil {
 		t.Fatal(err)
 	}

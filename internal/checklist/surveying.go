@@ -29,7 +29,7 @@ func (r *listRun) beginSurvey() (err error) {
 	l.isSurveyed = true
 	l.surveys++
 	r.role = &surveying{listRun: r}
-	r.Plan, err = listplan.Around(l.c.Drawer, surveySteps(l.c.Drawer.System), l.draft.template())
+	r.Plan, err = listplan.Around(l.c.Repertoire, surveySteps(l.c.Repertoire.System), l.draft.template())
 	return err
 }
 

@@ -13,7 +13,7 @@ import (
 func TestKindsOf_ChoosesEachFaultByItsTitle(t *testing.T) {
 	records, runs := checklisttest.SuiteRuns(3, checklisttest.Shop()...)
 	listWith := func(kinds ...string) []listed.Fault {
-		faults, _ := survey.List(checklisttest.Source(checklisttest.Drawer(t, kinds...), records, runs))
+		faults, _ := survey.List(checklisttest.Source(checklisttest.Repertoire(t, kinds...), records, runs))
 		return faults
 	}
 	isChecked := map[string]bool{}

@@ -14,7 +14,7 @@ import (
 
 	"whitewater/internal/base/sleep"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
@@ -55,7 +55,7 @@ type world struct {
 	shown  *atomic.Bool  // if it is not nil, only one run shows the bugs
 	ctrlC  time.Duration // after which the user interrupts the call; 0: never
 	cause  error         // of that
-	since  *huntfolder.Folder
+	since  *campaignfolder.Folder
 	more   [][]request.Record // than the shop has
 	// inSuite changes the requests of each run of the whole suite, and alone those of its only test. Without alone, that test cannot be selected.
 	inSuite, alone func(run []request.Record)
@@ -232,9 +232,9 @@ func (w world) run(ctx context.Context, spec trial.Spec) (trial.Outcome, error) 
 	return outcome, err
 }
 
-func listFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
+func listFolder(t *testing.T, shard, shards int) *campaignfolder.Folder {
 	t.Helper()
-	folder, err := huntfolder.Create(t.TempDir(), huntfolder.Manifest{System: "shop", Seed: 1, Shard: shard, Shards: shards, IsChecklist: true})
+	folder, err := campaignfolder.Create(t.TempDir(), campaignfolder.Manifest{System: "shop", Seed: 1, Shard: shard, Shards: shards, IsChecklist: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -242,9 +242,9 @@ func listFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
 }
 
 // huntFolder returns one whose list is brief.
-func huntFolder(t *testing.T) *huntfolder.Folder {
+func huntFolder(t *testing.T) *campaignfolder.Folder {
 	folder := listFolder(t, 1, 1)
-	if err := folder.Update(func(m *huntfolder.Manifest) { m.IsChecklist = false }); err != nil {
+	if err := folder.Update(func(m *campaignfolder.Manifest) { m.IsChecklist = false }); err != nil {
 		t.Fatal(err)
 	}
 	return folder
@@ -279,7 +279,7 @@ func interrupted() trial.Outcome {
 }
 
 // call makes one call in a folder. It must end by itself, long before its time is over.
-func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration) {
+func (w world) call(t *testing.T, folder *campaignfolder.Folder) (took time.Duration) {
 	t.Helper()
 	if w.faults == nil {
 		w.faults = []string{"lose-reply", "lose"}
@@ -292,11 +292,11 @@ func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 			}
 			return result
 		}}
-		o := campaign.Options{Drawer: checklisttest.Drawer(t, w.faults...), For: time.Hour}
+		o := campaign.Options{Repertoire: checklisttest.Repertoire(t, w.faults...), For: time.Hour}
 		o.Folder = folder
 		o.Report = func(string, string) (string, error) { return "", nil }
-		o.Found = func(huntfolder.Failure) {}
-		o.Trials = trial.New(runner, o.Drawer.System)
+		o.Found = func(campaignfolder.Failure) {}
+		o.Trials = trial.New(runner, o.Repertoire.System)
 		o.ShrinkFor = 5 * time.Minute
 		o.Parallel = 2
 		o.Command = "harness test shop.yaml"
@@ -324,7 +324,7 @@ func (w world) call(t *testing.T, folder *huntfolder.Folder) (took time.Duration
 }
 
 // wantList demands a verdict, also as the exit code, and the names of all faults that have a standing.
-func wantList(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, standing listed.Standing, names ...string) *campaignview.Hunt {
+func wantList(t *testing.T, folder *campaignfolder.Folder, verdict check.Verdict, standing listed.Standing, names ...string) *campaignview.View {
 	t.Helper()
 	h, err := campaignview.Read(folder)
 	if err != nil || h.Checklist == nil {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/sleep"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
@@ -119,9 +119,9 @@ func TestHunt_AFailureThatTakesThePlaceOfAnotherGetsItsOwnTime(t *testing.T) {
 		runner := &trialtest.Script{}
 		o := optionsWith(newFolder(t, 1, 1), runner)
 		o.For, o.ShrinkFor, o.Control = 10*time.Minute, time.Minute, true
-		o.Drawer.Without, _ = repertoire.Choose([]string{"kill", "power"})
+		o.Repertoire.Without, _ = repertoire.Choose([]string{"kill", "power"})
 		runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
-			isInstrumented := len(s.Plan.Instruments(o.Drawer.System)) > 0
+			isInstrumented := len(s.Plan.Instruments(o.Repertoire.System)) > 0
 			isControl := s.Plan.Name == "control"
 			hasControlled = hasControlled || isControl
 			if sleep.For(ctx, 4*time.Second) != nil {
@@ -133,7 +133,7 @@ func TestHunt_AFailureThatTakesThePlaceOfAnotherGetsItsOwnTime(t *testing.T) {
 			return trialtest.Finding(), nil
 		}
 		var found []time.Time
-		o.Found = func(huntfolder.Failure) { found = append(found, time.Now()) }
+		o.Found = func(campaignfolder.Failure) { found = append(found, time.Now()) }
 		_, failures, err := run(t.Context(), t, o)
 		if err != nil || len(found) != 2 || len(failures) != 1 {
 			t.Fatalf("found %d times; %+v, %v", len(found), failures, err)
@@ -150,7 +150,7 @@ func TestHunt_DoesNotPassIfADoubtHadNoTimeForItsRepeats(t *testing.T) {
 		o := optionsWith(newFolder(t, 1, 1), timedRunner(sound, sound, sound, timed{40 * time.Second, excused("busy-host")}))
 		o.For, o.ShrinkFor = time.Minute, 30*time.Second
 		_, _, huntErr := run(t.Context(), t, o)
-		endErr := o.Folder.SetSearch(huntfolder.Search{End: huntfolder.Finished})
+		endErr := o.Folder.SetSearch(campaignfolder.Search{End: campaignfolder.Finished})
 		s, err := o.Folder.Summary()
 		if err := errors.Join(huntErr, endErr, err); err != nil || s.Verdict != check.Unknown || len(s.Unrepeated) != 1 {
 			t.Errorf("%+v, %v", s, err)

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 )
 
@@ -36,14 +36,14 @@ func TestHunt_GroupsByKindAndPlace(t *testing.T) {
 		ctx, o := scripted(t, newFolder(t, 1, 1), script...)
 		o.Known = []*regexp.Regexp{regexp.MustCompile(c.known)}
 		if c.older != "" {
-			if err := o.Folder.SaveFailure(huntfolder.Failure{Cause: c.older}); err != nil {
+			if err := o.Folder.SaveFailure(campaignfolder.Failure{Cause: c.older}); err != nil {
 				t.Fatal(err)
 			}
 		}
 		runs, failures, err := run(ctx, t, o)
 		var got []int
 		for _, r := range runs {
-			got = append(got, slices.IndexFunc(failures, func(f huntfolder.Failure) bool { return !r.Known && f.Cause == r.Cause }))
+			got = append(got, slices.IndexFunc(failures, func(f campaignfolder.Failure) bool { return !r.Known && f.Cause == r.Cause }))
 		}
 		if err != nil || !slices.Equal(got, c.want) {
 			t.Errorf("%s: the runs belong to %v, want %v: %v", name, got, c.want, err)
@@ -73,8 +73,8 @@ func TestHunt_ShrinksAFailureThatChangesItsKind(t *testing.T) {
 func TestSummary_JoinsWhatShardsFoundAtOnePlace(t *testing.T) {
 	folder := newFolder(t, 1, 1)
 	for i, cause := range []string{"crash: a", "crash: b"} {
-		saved := folder.SaveFailure(huntfolder.Failure{Cause: cause, Key: "crash: a.c:1", Run: i + 1})
-		if err := errors.Join(saved, folder.Add(huntfolder.Run{Number: i + 1, Verdict: check.Fail, Cause: cause})); err != nil {
+		saved := folder.SaveFailure(campaignfolder.Failure{Cause: cause, Key: "crash: a.c:1", Run: i + 1})
+		if err := errors.Join(saved, folder.Add(campaignfolder.Run{Number: i + 1, Verdict: check.Fail, Cause: cause})); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -16,11 +16,11 @@ func TestHunt_AFailureOfTheInstrumentsIsUnknownAndHidesNoOther(t *testing.T) {
 	crash := crashed("node-exit", "panic: boom")
 	for kind, later := range map[string][]check.Finding{"kill": crash, "power": append(failing("durability", "lost"), crash...)} {
 		folder := newFolder(t, 1, 1)
-		goOn := func(kind string, control bool, want check.Verdict, script ...[]check.Finding) *campaignview.Hunt {
+		goOn := func(kind string, control bool, want check.Verdict, script ...[]check.Finding) *campaignview.View {
 			t.Helper()
 			ctx, o := scripted(t, folder, script...)
 			o.Control, o.Strategy = control, hunt.Fixed
-			o.Drawer.Without, _ = repertoire.Choose([]string{kind})
+			o.Repertoire.Without, _ = repertoire.Choose([]string{kind})
 			_, _, huntErr := run(ctx, t, o)
 			h, err := campaignview.Read(folder)
 			if huntErr != nil || err != nil || h.Verdict != want {

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 )
 
@@ -15,7 +15,7 @@ func excused(excuse string) []check.Finding {
 }
 
 // finished runs a script, and returns the summary that the hunt would have if its time had ended then.
-func finished(t *testing.T, folder *huntfolder.Folder, known string, script ...[]check.Finding) huntfolder.Summary {
+func finished(t *testing.T, folder *campaignfolder.Folder, known string, script ...[]check.Finding) campaignfolder.Summary {
 	t.Helper()
 	ctx, o := scripted(t, folder, script...)
 	if known != "" {
@@ -27,7 +27,7 @@ func finished(t *testing.T, folder *huntfolder.Folder, known string, script ...[
 	if _, _, err := run(ctx, t, o); err != nil {
 		t.Fatal(err)
 	}
-	if err := folder.SetSearch(huntfolder.Search{End: huntfolder.Finished}); err != nil {
+	if err := folder.SetSearch(campaignfolder.Search{End: campaignfolder.Finished}); err != nil {
 		t.Fatal(err)
 	}
 	s, err := folder.Summary()
@@ -69,7 +69,7 @@ func TestHunt_ADoubtSurvivesAMergeAndHidesNoFailure(t *testing.T) {
 	first, second := newFolder(t, 1, 2), newFolder(t, 2, 2)
 	finished(t, first, "", nil, stuck, stuck)
 	finished(t, second, "", nil, nil)
-	merged, err := huntfolder.Merge(t.TempDir(), []*huntfolder.Folder{first, second}, "")
+	merged, err := campaignfolder.Merge(t.TempDir(), []*campaignfolder.Folder{first, second}, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -54,7 +54,7 @@ func (*search) Close() error     { return nil }
 func (s *search) NeedsOvertime() bool { return !s.hasDrawn && s.list != nil && s.list.CameOutEmpty }
 
 // Run draws a plan, runs and records it, and deletes its folder unless it serves as an example.
-func (s *search) Run(ctx context.Context, r *campaign.Course) (err error) {
+func (s *search) Run(ctx context.Context, r *campaign.LiveRun) (err error) {
 	r.Begin()
 	r.Plan, err = s.draw(r.Run.Seed)
 	if err != nil {
@@ -99,7 +99,7 @@ func (s *search) draw(seed uint64) (*plan.Plan, error) {
 }
 
 // drawer returns that of the next plan or round. The caller holds the lock.
-func (s *search) drawer() draw.Drawer { return draw.Drawer{Repertoire: s.c.Drawer} }
+func (s *search) drawer() draw.Drawer { return draw.Drawer{Repertoire: s.c.Repertoire} }
 
 // forPlans returns what the next plan or round may rely on. The caller holds the lock.
 func (s *search) forPlans() campaign.Known {
@@ -113,7 +113,7 @@ func (s *search) forPlans() campaign.Known {
 var errNoTimeToRepeat = errors.New("the time for repeats is over")
 
 // settle makes the follow-ups that a run needs. They may go on for one allowance after the search, because the last run may be the one in doubt.
-func (s *search) settle(ctx context.Context, r *campaign.Course, ran trial.Case) (trial.Case, error) {
+func (s *search) settle(ctx context.Context, r *campaign.LiveRun, ran trial.Case) (trial.Case, error) {
 	c := s.c
 	if runfolder.KindOfUnknown(ran.Result) == runfolder.InDoubt {
 		c.InDoubt.Add(1)

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/findings"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
@@ -26,9 +26,9 @@ import (
 	"whitewater/internal/trial/trialtest"
 )
 
-func newFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
+func newFolder(t *testing.T, shard, shards int) *campaignfolder.Folder {
 	t.Helper()
-	folder, err := huntfolder.Create(t.TempDir(), huntfolder.Manifest{System: "raftnode", Seed: 1, Shard: shard, Shards: shards})
+	folder, err := campaignfolder.Create(t.TempDir(), campaignfolder.Manifest{System: "raftnode", Seed: 1, Shard: shard, Shards: shards})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func newFolder(t *testing.T, shard, shards int) *huntfolder.Folder {
 }
 
 // scripted returns options whose runs have the given findings in turn. The hunt is interrupted when none are left.
-func scripted(t *testing.T, folder *huntfolder.Folder, script ...[]check.Finding) (context.Context, options) {
+func scripted(t *testing.T, folder *campaignfolder.Folder, script ...[]check.Finding) (context.Context, options) {
 	t.Helper()
 	ctx, runner := scriptedRunner(t, script...)
 	return ctx, optionsWith(folder, runner)
@@ -65,16 +65,16 @@ type options struct {
 	Strategy hunt.Strategy
 }
 
-func optionsWith(folder *huntfolder.Folder, runner trial.Runner) options {
+func optionsWith(folder *campaignfolder.Folder, runner trial.Runner) options {
 	sys := (*system.System)(nil).OrDefault()
 	shared := findings.Options{
 		Folder: folder, Parallel: 1, Trials: trial.New(runner, sys),
-		Report: func(string, string) (string, error) { return "", nil }, Found: func(huntfolder.Failure) {},
+		Report: func(string, string) (string, error) { return "", nil }, Found: func(campaignfolder.Failure) {},
 	}
-	return options{Options: campaign.Options{Options: shared, Drawer: repertoire.Repertoire{System: sys}, For: time.Hour}}
+	return options{Options: campaign.Options{Options: shared, Repertoire: repertoire.Repertoire{System: sys}, For: time.Hour}}
 }
 
-func run(ctx context.Context, t *testing.T, o options) ([]huntfolder.Run, []huntfolder.Failure, error) {
+func run(ctx context.Context, t *testing.T, o options) ([]campaignfolder.Run, []campaignfolder.Failure, error) {
 	t.Helper()
 	c, err := campaign.New(o.Options)
 	if err != nil {

@@ -66,7 +66,7 @@ func TestHunt_SearchesAfterItsList(t *testing.T) {
 					return trialtest.Finding(), err
 				}}
 				o := optionsWith(folder, runner)
-				o.Drawer = checklisttest.Drawer(t, c.fault)
+				o.Repertoire = checklisttest.Repertoire(t, c.fault)
 				o.For = c.search
 				if _, _, err := run(t.Context(), t, o); err != nil {
 					t.Fatal(err)

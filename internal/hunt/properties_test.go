@@ -7,14 +7,14 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 )
 
 // claiming hunts in a shard whose runs show these standings, by the message of the property.
-func claiming(t *testing.T, shard int, runs ...map[string]runfolder.Standing) *huntfolder.Folder {
+func claiming(t *testing.T, shard int, runs ...map[string]runfolder.Standing) *campaignfolder.Folder {
 	t.Helper()
 	script, properties := make([][]check.Finding, len(runs)), make([][]runfolder.Property, len(runs)+1)
 	for i, standings := range runs {
@@ -51,7 +51,7 @@ func TestHunt_TalliesPropertiesOverShards(t *testing.T) {
 		standings{"rule 1": runfolder.Held, "retried": runfolder.NeverTrue, "idle": runfolder.NotReached},
 		standings{"rule 1": runfolder.Broken, "retried": runfolder.NeverTrue, "idle": runfolder.NeverTrue})
 	second := claiming(t, 2, standings{"retried": runfolder.Held, "wrote": runfolder.Excused}, standings{"rule 1": runfolder.Broken, "rule 2": runfolder.Broken})
-	merged, err := huntfolder.Merge(t.TempDir(), []*huntfolder.Folder{first, second, first}, "")
+	merged, err := campaignfolder.Merge(t.TempDir(), []*campaignfolder.Folder{first, second, first}, "")
 	if err != nil {
 		t.Fatal(err)
 	}

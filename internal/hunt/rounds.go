@@ -17,7 +17,7 @@ import (
 const roundsPerStart = 5
 
 // nextRound is called after each round that has ended well. It returns the plan with one more, or nil.
-func (s *search) nextRound(r *campaign.Course, folder *runfolder.Folder) *plan.Plan {
+func (s *search) nextRound(r *campaign.LiveRun, folder *runfolder.Folder) *plan.Plan {
 	c := s.c
 	commands, commandsErr := folder.Commands()
 	_, took, err := r.EndRound(folder, commands)
@@ -81,7 +81,7 @@ func (s *search) survivedBefore(p *plan.Plan, result runfolder.Result) (all []re
 	commands, _ := (&runfolder.Folder{Dir: result.Folder}).Commands() // without them, no round counts
 	s.c.Lock()
 	defer s.c.Unlock()
-	if s.c.Drawer.System.Has(system.Clients) || !campaign.ChecksEachRound(commands) {
+	if s.c.Repertoire.System.Has(system.Clients) || !campaign.ChecksEachRound(commands) {
 		return nil
 	}
 	troubled := troubledRound(p, result)

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
@@ -60,19 +60,19 @@ func simulate(p *plan.Plan, seed uint64, bugs []requestBug) runfolder.Result {
 }
 
 // huntRequests adds so many runs of the search to a folder.
-func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...requestBug) []huntfolder.Failure {
+func huntRequests(t *testing.T, folder *campaignfolder.Folder, runs int, bugs ...requestBug) []campaignfolder.Failure {
 	t.Helper()
 	sys, err := system.Parse("shop.yaml", []byte(twoServices))
 	if err != nil {
 		t.Fatal(err)
 	}
-	calm := huntfolder.Run{Number: folder.Manifest.Shard, Verdict: check.Pass}
+	calm := campaignfolder.Run{Number: folder.Manifest.Shard, Verdict: check.Pass}
 	for _, name := range strings.Fields("a b c d e") {
 		for _, then := range []request.Action{request.Lose, request.LoseReply, request.LeaveDead} {
 			calm.NewAims = append(calm.NewAims, request.Aim{From: "api", To: "pay", Name: name, Then: then})
 		}
 	}
-	if err := errors.Join(folder.Add(calm), folder.SaveChecklist(huntfolder.Checklist{})); err != nil { // only drawn plans are left
+	if err := errors.Join(folder.Add(calm), folder.SaveChecklist(campaignfolder.Checklist{})); err != nil { // only drawn plans are left
 		t.Fatal(err)
 	}
 	ctx, runner := scriptedRunner(t)
@@ -81,9 +81,9 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 		o.Known = append(o.Known, regexp.MustCompile(pattern))
 	}
 	interrupt := runner.OnRun
-	o.Drawer, o.ShrinkFor = repertoire.Repertoire{System: sys}, time.Hour
-	kinds, _ := o.Drawer.Faults()
-	o.Drawer.Without = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "request" })
+	o.Repertoire, o.ShrinkFor = repertoire.Repertoire{System: sys}, time.Hour
+	kinds, _ := o.Repertoire.Faults()
+	o.Repertoire.Without = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "request" })
 	runner.OnRun = func(ctx context.Context, s trial.Spec) (trial.Outcome, error) {
 		if filepath.Dir(s.Dir) == folder.WorkDir() {
 			if runs--; runs < 0 {
@@ -99,7 +99,7 @@ func huntRequests(t *testing.T, folder *huntfolder.Folder, runs int, bugs ...req
 	return failures
 }
 
-func wantFailures(t *testing.T, folder *huntfolder.Folder, want ...string) *campaignview.Hunt {
+func wantFailures(t *testing.T, folder *campaignfolder.Folder, want ...string) *campaignview.View {
 	t.Helper()
 	h, err := campaignview.Read(folder)
 	if err != nil {
@@ -131,7 +131,7 @@ func TestHunt_TwoBugsOfOneCheck(t *testing.T) {
 	}
 	for _, want := range []string{
 		"note    15 possible faults at requests: 11 survived, 2 failed, 2 undecided, 0 not yet tried",
-		`title="failed"><a href="` + huntfolder.FailurePath(failures[1].Cause) + `/smallest/report.html"`,
+		`title="failed"><a href="` + campaignfolder.FailurePath(failures[1].Cause) + `/smallest/report.html"`,
 	} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("the ending and the page lack %q", want)
@@ -139,9 +139,9 @@ func TestHunt_TwoBugsOfOneCheck(t *testing.T) {
 	}
 
 	huntRequests(t, other, 1, unpaid) // here it has the plain cause
-	for _, shards := range [][]*huntfolder.Folder{{one, other}, {other, one}} {
+	for _, shards := range [][]*campaignfolder.Folder{{one, other}, {other, one}} {
 		for _, out := range slices.Repeat([]string{t.TempDir()}, 2) {
-			merged, err := huntfolder.Merge(out, shards, "")
+			merged, err := campaignfolder.Merge(out, shards, "")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
@@ -32,11 +32,11 @@ func TestHunt_GroupsWarningsAndKeepsARunOfEach(t *testing.T) {
 	if _, _, err := run(ctx, t, o); err != nil {
 		t.Fatal(err)
 	}
-	merged, err := huntfolder.Merge(t.TempDir(), []*huntfolder.Folder{o.Folder}, "")
+	merged, err := campaignfolder.Merge(t.TempDir(), []*campaignfolder.Folder{o.Folder}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, folder := range []*huntfolder.Folder{o.Folder, merged} {
+	for _, folder := range []*campaignfolder.Folder{o.Folder, merged} {
 		h, err := campaignview.Read(folder)
 		if err != nil || len(h.Warnings) != 2 || h.Warnings[0].Runs != 2 || len(h.Results()[0].Warnings) != 2 {
 			t.Fatalf("%v: %+v", err, h)

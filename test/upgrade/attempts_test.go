@@ -3,7 +3,7 @@ package upgrade
 import (
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/trial/known"
@@ -21,7 +21,7 @@ func TestStored_ChecklistWithAttempts(t *testing.T) {
 		verdict  check.Verdict
 		standing listed.Standing
 	}{"checklist.zip": {check.Fail, listed.Failed}, "checklist-known.zip": {check.Pass, listed.Known}} {
-		stored, err := huntfolder.Open(unpack(t, folder+archive))
+		stored, err := campaignfolder.Open(unpack(t, folder+archive))
 		must(t, err)
 		summary, err := stored.Summary()
 		must(t, err)

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/trial/known"
@@ -22,9 +22,9 @@ func TestStored_Checklist(t *testing.T) {
 	const archive = "testdata/a388caaa/checklist.zip"
 	testHunt(t, archive, chargedTwice, 2, "found")
 
-	stored, err := huntfolder.Open(unpack(t, archive))
+	stored, err := campaignfolder.Open(unpack(t, archive))
 	must(t, err)
-	merged, err := huntfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*huntfolder.Folder{stored}, "")
+	merged, err := campaignfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*campaignfolder.Folder{stored}, "")
 	must(t, err)
 	wantChecklist(t, stored, check.Fail, listed.Failed)
 	wantChecklist(t, merged, check.Fail, listed.Failed)
@@ -34,20 +34,20 @@ func TestStored_KnownFindings(t *testing.T) {
 	accepted, err := known.Read("testdata/a388caaa/known.yaml")
 	must(t, err)
 
-	failed, err := huntfolder.Open(unpack(t, "testdata/a388caaa/checklist.zip"))
+	failed, err := campaignfolder.Open(unpack(t, "testdata/a388caaa/checklist.zip"))
 	must(t, err)
 	summary, err := failed.Summary()
 	must(t, err)
 	equal(t, "the file covers the stored finding", accepted.Covers(summary.Unlisted), true)
 
-	passed, err := huntfolder.Open(unpack(t, "testdata/a388caaa/checklist-known.zip"))
+	passed, err := campaignfolder.Open(unpack(t, "testdata/a388caaa/checklist-known.zip"))
 	must(t, err)
 	equal(t, "accepted findings", passed.Manifest.Accepted, accepted)
 	must(t, passed.SetAccepted(accepted, true)) // as when the list is continued
 	wantChecklist(t, passed, check.Pass, listed.Known)
 }
 
-func wantChecklist(t *testing.T, folder *huntfolder.Folder, verdict check.Verdict, ofCharge listed.Standing) {
+func wantChecklist(t *testing.T, folder *campaignfolder.Folder, verdict check.Verdict, ofCharge listed.Standing) {
 	t.Helper()
 	summary, err := folder.Summary()
 	must(t, err)

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
 )
@@ -41,18 +41,18 @@ func unpack(t *testing.T, archive string) string {
 }
 
 func testHunt(t *testing.T, archive, cause string, runs int, examples ...string) {
-	stored, err := huntfolder.Open(unpack(t, archive))
+	stored, err := campaignfolder.Open(unpack(t, archive))
 	must(t, err)
-	merged, err := huntfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*huntfolder.Folder{stored}, "")
+	merged, err := campaignfolder.Merge(filepath.Join(t.TempDir(), "merged"), []*campaignfolder.Folder{stored}, "")
 	must(t, err)
 
-	for _, folder := range []*huntfolder.Folder{stored, merged} {
+	for _, folder := range []*campaignfolder.Folder{stored, merged} {
 		summary, err := folder.Summary()
 		must(t, err)
 		equal(t, "verdict", summary.Verdict, check.Fail)
 		equal(t, "runs, failed runs and causes", []int{summary.Runs, summary.Failed, len(summary.Failures)}, []int{runs, 1, 1})
 		for _, example := range examples {
-			result, err := judge.Rewrite(t.Context(), filepath.Join(folder.Dir, huntfolder.FailurePath(cause), example))
+			result, err := judge.Rewrite(t.Context(), filepath.Join(folder.Dir, campaignfolder.FailurePath(cause), example))
 			must(t, err)
 			equal(t, "today's verdict on the "+example+" run", result.Verdict, check.Fail)
 		}

@@ -3,7 +3,7 @@ package upgrade
 import (
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 )
@@ -13,10 +13,10 @@ func TestStored_Since(t *testing.T) {
 	const archive = "testdata/dbe66992/checklist.zip"
 	testHunt(t, archive, chargedTwice, 2, "found")
 
-	stored, err := huntfolder.Open(unpack(t, archive))
+	stored, err := campaignfolder.Open(unpack(t, archive))
 	must(t, err)
 	wantChecklist(t, stored, check.Fail, listed.Failed)
-	remembered, err := huntfolder.ReadMemory(stored.Dir, "shop")
+	remembered, err := campaignfolder.ReadMemory(stored.Dir, "shop")
 	must(t, err)
 	summary, err := stored.Summary()
 	must(t, err)

@@ -121,7 +121,7 @@ func TestWalls_LayersObject(t *testing.T) {
 		"judge": "internal/runner", "runner": "internal/judge", "check/set": "internal/instrument/tracer", "report/view": "pkg/raft",
 		"plan": "pkg/harness/system", "base/shell": "internal/instrument/skip", "check/txn": "internal/network/dns",
 		"runner/testcmd": "internal/judge", "launch": "internal/driver/released", "runner/app": "internal/runner/recording",
-		"checklist/survey": "internal/hunt", "campaign/huntfolder": "internal/checklist/survey", "checklist": "internal/runner",
+		"checklist/survey": "internal/hunt", "campaign/campaignfolder": "internal/checklist/survey", "checklist": "internal/runner",
 	} {
 		if objection(from, dir) == "" {
 			t.Errorf("%s may import %s", from, dir)

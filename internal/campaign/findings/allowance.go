@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 // An allowance is the time for all that follows one finding: the wait for the other runs, the search for the fault that is to blame,
@@ -45,7 +45,7 @@ func (k *Keeper) allowanceOfUnexplained() time.Time {
 
 // allowanceOf returns until when the hunt may work on a failure; zero: without a limit. The allowances of failures that wait together
 // overlap, so these get equal shares.
-func (k *Keeper) allowanceOf(f huntfolder.Failure) time.Time {
+func (k *Keeper) allowanceOf(f campaignfolder.Failure) time.Time {
 	k.campaign.Lock()
 	defer k.campaign.Unlock()
 	if k.o.ShrinkFor == 0 || k.allowed == f.Cause {
@@ -77,7 +77,7 @@ func (k *Keeper) ForgetAllowance() {
 }
 
 // endOfShrinking leaves a third of the allowance to control runs that are still to come.
-func (k *Keeper) endOfShrinking(f huntfolder.Failure) time.Time {
+func (k *Keeper) endOfShrinking(f campaignfolder.Failure) time.Time {
 	end := k.allowanceOf(f)
 	if k.needsControl(f) {
 		return end.Add(-time.Until(end) / 3)

@@ -9,13 +9,13 @@ import (
 	"slices"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 	"whitewater/internal/trial/control"
 )
 
-func (k *Keeper) needsControl(f huntfolder.Failure) bool {
+func (k *Keeper) needsControl(f campaignfolder.Failure) bool {
 	isWanted := !k.isKnown(f) && !k.IsProven(f) && !k.isSideFinding(f)
 	return k.o.Control && f.Control == nil && isWanted
 }
@@ -38,7 +38,7 @@ func (k *Keeper) control(ctx context.Context, i int) (err error) {
 	return k.o.Folder.SaveFailure(f)
 }
 
-func (k *Keeper) controlOf(ctx context.Context, f huntfolder.Failure) (*runfolder.Control, error) {
+func (k *Keeper) controlOf(ctx context.Context, f campaignfolder.Failure) (*runfolder.Control, error) {
 	p, result, err := k.readExample(f, f.Best())
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, runfolder.ErrNoRun) {
 		return &runfolder.Control{Outcome: runfolder.Undecided, Summary: "none was possible, because the failed run has been deleted"}, nil
@@ -64,7 +64,7 @@ func (k *Keeper) controlOf(ctx context.Context, f huntfolder.Failure) (*runfolde
 
 // beyondInstruments returns the symptoms under which a run can count. A failure that showed only under the instruments must hide no other:
 // neither one in the same run, nor one with the same cause in a run without them, which takes its place. The caller holds the lock.
-func (k *Keeper) beyondInstruments(run *huntfolder.Run, all []trial.Symptom) ([]trial.Symptom, error) {
+func (k *Keeper) beyondInstruments(run *campaignfolder.Run, all []trial.Symptom) ([]trial.Symptom, error) {
 	for i, f := range k.failures {
 		if !f.Control.BlamesInstruments() || !slices.ContainsFunc(all, func(s trial.Symptom) bool { return s.Is(identityOf(f)) }) {
 			continue

@@ -3,7 +3,7 @@ package findings
 import (
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
 	"whitewater/internal/judge"
@@ -13,8 +13,8 @@ import (
 )
 
 // failureOf returns the record under which the hunt lists a doubt.
-func failureOf(d trial.Doubt) huntfolder.Failure {
-	return huntfolder.Failure{Cause: huntfolder.WithExcuse(d.Cause, d.Excuse), Broad: d.Broad, Summary: d.Summary, Excuse: d.Excuse, Sightings: d.Sightings}
+func failureOf(d trial.Doubt) campaignfolder.Failure {
+	return campaignfolder.Failure{Cause: campaignfolder.WithExcuse(d.Cause, d.Excuse), Broad: d.Broad, Summary: d.Summary, Excuse: d.Excuse, Sightings: d.Sightings}
 }
 
 // Spares reports whether a doubt of a run with some faults needs no repeat.
@@ -38,12 +38,12 @@ func (k *Keeper) recurrenceOf(d trial.Doubt) runfolder.Recurrence {
 
 // NoteDoubts records the doubts of a run. It keeps the run's folder for the first that recurs and is new, and reports whether it has.
 // "isOutOfTime" says that their repeats have not ended. The caller holds the lock.
-func (k *Keeper) NoteDoubts(run *huntfolder.Run, ran trial.Case, p *plan.Plan, isOutOfTime bool) (kept bool, err error) {
+func (k *Keeper) NoteDoubts(run *campaignfolder.Run, ran trial.Case, p *plan.Plan, isOutOfTime bool) (kept bool, err error) {
 	for _, d := range ran.Doubts {
 		d.Symptom = d.After(k.system, ran.Result.Faults)
 		f := failureOf(d)
-		run.Doubts = append(run.Doubts, huntfolder.Doubt{
-			Finding: huntfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Summary: f.Summary, Known: k.isKnown(f), Sightings: f.Sightings},
+		run.Doubts = append(run.Doubts, campaignfolder.Doubt{
+			Finding: campaignfolder.Finding{Check: d.Check, Cause: f.Cause, Broad: f.Broad, Summary: f.Summary, Known: k.isKnown(f), Sightings: f.Sightings},
 			Excuse:  d.Excuse, OfHost: judge.BlamesHost(d.Excuse), Outcome: k.recurrenceOf(d),
 			OutOfTime: k.recurrenceOf(d) == runfolder.NotRepeated && (isOutOfTime || d.Recurred > 0),
 		})

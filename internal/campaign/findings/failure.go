@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
 	"whitewater/internal/plan"
@@ -25,7 +25,7 @@ const (
 )
 
 // describeFailure adds the findings to the record of a run. It returns the symptoms that are not known, or else all.
-func (k *Keeper) describeFailure(run *huntfolder.Run, result runfolder.Result) []trial.Symptom {
+func (k *Keeper) describeFailure(run *campaignfolder.Run, result runfolder.Result) []trial.Symptom {
 	all := k.FailuresIn(result)
 	for _, s := range all {
 		run.Findings = append(run.Findings, k.findingOf(s))
@@ -46,7 +46,7 @@ type Blame struct {
 }
 
 // NoteFailure gives a failed run its cause. It keeps the run's folder if that is new. The caller holds the lock.
-func (k *Keeper) NoteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) error {
+func (k *Keeper) NoteFailure(run *campaignfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) error {
 	all := k.describeFailure(run, result)
 	if blame.Fault != "" {
 		return k.noteBlamed(run, p, result, dir, blame)
@@ -65,15 +65,15 @@ func (k *Keeper) NoteFailure(run *huntfolder.Run, p *plan.Plan, result runfolder
 	if run.Known || len(k.failures) >= MaxCauses || neverStarted {
 		return nil
 	}
-	f := huntfolder.Failure{Cause: s.Cause, Broad: s.Broad, Former: s.Former, Key: s.Key, Summary: s.Summary, Run: run.Number, At: run.At}
+	f := campaignfolder.Failure{Cause: s.Cause, Broad: s.Broad, Former: s.Former, Key: s.Key, Summary: s.Summary, Run: run.Number, At: run.At}
 	f.Sightings = trial.SightingsOf(all)
 	return k.add(f, p, k.outcomeOf(result, f, dir), blame.Since)
 }
 
 // noteBlamed is NoteFailure for a run with the one fault that is to blame.
-func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) (err error) {
+func (k *Keeper) noteBlamed(run *campaignfolder.Run, p *plan.Plan, result runfolder.Result, dir string, blame Blame) (err error) {
 	s := blame.Symptom
-	f := huntfolder.Failure{
+	f := campaignfolder.Failure{
 		Cause: s.Cause, Broad: s.Broad, Key: s.Key, Item: blame.Fault, Summary: s.Summary,
 		Run: run.Number, At: run.At, Sightings: trial.SightingsOf(k.FailuresIn(result)),
 	}.After(blame.Fault)
@@ -81,7 +81,7 @@ func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.
 	run.CountUnder(f)
 	run.Warnings = nil // they would only repeat the finding
 	example := k.outcomeOf(result, f, dir)
-	f.Triggers = []huntfolder.Trigger{k.triggerOf(example)}
+	f.Triggers = []campaignfolder.Trigger{k.triggerOf(example)}
 	explained := k.explainedBy(s, f.Triggers[0])
 	f.Rounds, err = k.runsOf(explained)
 	if err != nil {
@@ -94,7 +94,7 @@ func (k *Keeper) noteBlamed(run *huntfolder.Run, p *plan.Plan, result runfolder.
 }
 
 // add keeps and announces a new failure. If it has only one fault, it needs no shrinking.
-func (k *Keeper) add(f huntfolder.Failure, p *plan.Plan, example shrink.Outcome, since time.Time) (err error) {
+func (k *Keeper) add(f campaignfolder.Failure, p *plan.Plan, example shrink.Outcome, since time.Time) (err error) {
 	f.Found, err = k.keep(&f, found, shrink.Result{Plan: p, Example: example, Failed: 1, Tried: 1})
 	if err != nil {
 		return err
@@ -108,12 +108,12 @@ func (k *Keeper) add(f huntfolder.Failure, p *plan.Plan, example shrink.Outcome,
 	return k.o.Folder.SaveFailure(f)
 }
 
-func identityOf(f huntfolder.Failure) trial.Identity {
+func identityOf(f campaignfolder.Failure) trial.Identity {
 	return trial.Identity{Cause: f.Cause, Broad: f.Broad, Key: f.Key}
 }
 
 // shows reports whether a symptom in a further run is a failure again. A known bug does not count for another one of its family.
-func (k *Keeper) shows(s trial.Symptom, f huntfolder.Failure) bool {
+func (k *Keeper) shows(s trial.Symptom, f campaignfolder.Failure) bool {
 	return s.Is(identityOf(f)) || (trial.SameFailure(s, identityOf(f)) && !k.Knows(s))
 }
 
@@ -126,7 +126,7 @@ func (k *Keeper) recognize(all []trial.Symptom) (s trial.Symptom, old bool) {
 	}
 	for _, belongs := range tests {
 		for _, s := range all {
-			i := slices.IndexFunc(k.failures, func(f huntfolder.Failure) bool {
+			i := slices.IndexFunc(k.failures, func(f campaignfolder.Failure) bool {
 				return belongs(s, identityOf(f)) && (s.Cause == f.Cause || !k.isKnown(f))
 			})
 			if i >= 0 && (s.Tells() == trial.TellsReason || all[0].Tells() != trial.TellsReason) {
@@ -139,11 +139,11 @@ func (k *Keeper) recognize(all []trial.Symptom) (s trial.Symptom, old bool) {
 }
 
 // outcomeOf tells the shrinker whether a run has shown a failure, and after which faults.
-func (k *Keeper) outcomeOf(result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
+func (k *Keeper) outcomeOf(result runfolder.Result, failure campaignfolder.Failure, dir string) shrink.Outcome {
 	return k.outcomeAmong(k.FailuresIn(result), result, failure, dir)
 }
 
-func (k *Keeper) outcomeAmong(all []trial.Symptom, result runfolder.Result, failure huntfolder.Failure, dir string) shrink.Outcome {
+func (k *Keeper) outcomeAmong(all []trial.Symptom, result runfolder.Result, failure campaignfolder.Failure, dir string) shrink.Outcome {
 	o := shrink.Outcome{Took: Seconds(result.Seconds)}
 	i := slices.IndexFunc(all, func(s trial.Symptom) bool { return k.shows(s, failure) })
 	if i < 0 {
@@ -170,9 +170,9 @@ func (k *Keeper) outcomeAmong(all []trial.Symptom, result runfolder.Result, fail
 }
 
 // keep puts a plan and its failed run into the folder of a failure, and sets its story.
-func (k *Keeper) keep(f *huntfolder.Failure, name string, r shrink.Result) (huntfolder.Example, error) {
+func (k *Keeper) keep(f *campaignfolder.Failure, name string, r shrink.Result) (campaignfolder.Example, error) {
 	home := k.o.Folder.FailureDir(f.Cause)
-	e := huntfolder.Example{
+	e := campaignfolder.Example{
 		Scenario: name + ".yaml", Report: filepath.Join(name, runfolder.ReportFile), Command: k.o.Command,
 		Faults: shrink.Faults(r.Plan), Clients: r.Plan.Load.Clients, Seconds: r.Example.Took.Seconds(),
 		Failed: r.Failed, Tried: r.Tried, Otherwise: len(r.Others), OtherCauses: slices.Compact(slices.Sorted(slices.Values(r.Others))),
@@ -223,7 +223,7 @@ func (k *Keeper) ReportOn(dir string) error {
 }
 
 // readExample returns the plan and the result of an example. The result names the folder that the run is in now.
-func (k *Keeper) readExample(f huntfolder.Failure, e huntfolder.Example) (*plan.Plan, runfolder.Result, error) {
+func (k *Keeper) readExample(f campaignfolder.Failure, e campaignfolder.Example) (*plan.Plan, runfolder.Result, error) {
 	home := k.o.Folder.FailureDir(f.Cause)
 	name := found
 	if filepath.Dir(e.Report) == smallest {

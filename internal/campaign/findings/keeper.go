@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan/stage"
 	"whitewater/internal/system"
@@ -16,7 +16,7 @@ import (
 
 // Options of a keeper.
 type Options struct {
-	Folder    *huntfolder.Folder
+	Folder    *campaignfolder.Folder
 	Trials    *trial.Trials    // makes every run
 	Known     []*regexp.Regexp // findings that match one are counted, and nothing else
 	ShrinkFor time.Duration    // for all that follows one finding: see allowance.go
@@ -32,7 +32,7 @@ type Options struct {
 	Command string
 	// Found is called with each failure that has a new cause, before it is shrunk, with each that shrinking has set apart, and with
 	// each new doubt that recurs.
-	Found func(huntfolder.Failure)
+	Found func(campaignfolder.Failure)
 }
 
 // Campaign makes the runs that show the failures. Its lock guards the keeper, too.
@@ -64,17 +64,17 @@ type Keeper struct {
 	// WantsFault means that the user asks which fault is to blame. A failure that cannot add to the answer is left as it is.
 	WantsFault bool
 	// IsProven reports whether other runs have shown that a failure needs its fault, and no instrument.
-	IsProven func(huntfolder.Failure) bool
+	IsProven func(campaignfolder.Failure) bool
 	// MayWait reports whether control runs and shrinking are put off, so that other runs go on. Their allowance begins afterwards.
 	MayWait func() bool
 
 	o        Options
 	campaign Campaign
 	system   *system.System
-	known    huntfolder.Known
+	known    campaignfolder.Known
 
 	progress    Progress
-	failures    []huntfolder.Failure
+	failures    []campaignfolder.Failure
 	doubted     []string     // the causes of the doubts that have recurred
 	unexplained *unexplained // it waits to be shrunk
 
@@ -87,8 +87,8 @@ type Keeper struct {
 
 // Open returns a keeper with the failures that the folder has.
 func Open(o Options, sys *system.System, c Campaign) (*Keeper, error) {
-	k := &Keeper{o: o, campaign: c, system: sys, known: huntfolder.Known{Patterns: o.Known, Accepted: o.Folder.Manifest.Accepted}, printedAt: map[string]time.Time{}}
-	k.IsProven = func(f huntfolder.Failure) bool { return f.Item != "" }
+	k := &Keeper{o: o, campaign: c, system: sys, known: campaignfolder.Known{Patterns: o.Known, Accepted: o.Folder.Manifest.Accepted}, printedAt: map[string]time.Time{}}
+	k.IsProven = func(f campaignfolder.Failure) bool { return f.Item != "" }
 	k.MayWait = func() bool { return false }
 	failures, err := o.Folder.Failures()
 	for _, f := range failures {
@@ -126,23 +126,25 @@ func (k *Keeper) NextWork() func(context.Context) error {
 	return nil
 }
 
-func (k *Keeper) needsShrinking(f huntfolder.Failure) bool {
+func (k *Keeper) needsShrinking(f campaignfolder.Failure) bool {
 	hasNoFault := k.WantsFault && k.IsMoot
 	isWanted := k.isNews(f) && !hasNoFault && !k.isSideFinding(f)
 	return k.o.ShrinkFor > 0 && f.Smallest == nil && isWanted
 }
 
 // isNews reports whether a failure is the system's own, and unknown to the user.
-func (k *Keeper) isNews(f huntfolder.Failure) bool {
+func (k *Keeper) isNews(f campaignfolder.Failure) bool {
 	return !k.isKnown(f) && !f.Control.BlamesInstruments()
 }
 
 // isSideFinding reports whether a failure is that of a whole round, and nobody waits for its fault.
-func (k *Keeper) isSideFinding(f huntfolder.Failure) bool { return f.Item == "" && k.hasNamedFirst() }
+func (k *Keeper) isSideFinding(f campaignfolder.Failure) bool {
+	return f.Item == "" && k.hasNamedFirst()
+}
 
 // hasNamedFirst reports whether a list has named the one fault that the user waits for.
 func (k *Keeper) hasNamedFirst() bool {
-	return k.WantsFault && k.o.First && slices.ContainsFunc(k.failures, func(f huntfolder.Failure) bool {
+	return k.WantsFault && k.o.First && slices.ContainsFunc(k.failures, func(f campaignfolder.Failure) bool {
 		return f.Item != "" && k.isNews(f)
 	})
 }

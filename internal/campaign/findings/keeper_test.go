@@ -4,23 +4,23 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 func TestKeeper_FirstShrinksARoundOnlyUntilAFaultIsNamed(t *testing.T) {
-	round := huntfolder.Failure{Cause: "hang"}
-	k, err := Open(Options{Folder: &huntfolder.Folder{Dir: t.TempDir()}, First: true, Control: true, ShrinkFor: time.Minute}, nil, new(idle))
+	round := campaignfolder.Failure{Cause: "hang"}
+	k, err := Open(Options{Folder: &campaignfolder.Folder{Dir: t.TempDir()}, First: true, Control: true, ShrinkFor: time.Minute}, nil, new(idle))
 	if err != nil {
 		t.Fatal(err)
 	}
 	k.WantsFault = true
 	k.unexplained = &unexplained{}
 	hasWork := k.NextWork() != nil
-	k.failures = []huntfolder.Failure{round}
+	k.failures = []campaignfolder.Failure{round}
 	if !hasWork || !k.needsShrinking(round) || !k.needsControl(round) {
 		t.Error("the only finding is left as it is")
 	}
-	k.failures = []huntfolder.Failure{round, {Cause: "twice", Item: "api → pay: POST /charges: reply lost", Smallest: &huntfolder.Example{}}}
+	k.failures = []campaignfolder.Failure{round, {Cause: "twice", Item: "api → pay: POST /charges: reply lost", Smallest: &campaignfolder.Example{}}}
 	if k.NextWork() != nil {
 		t.Error("the list goes on after its first named fault")
 	}

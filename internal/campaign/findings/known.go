@@ -3,7 +3,7 @@ package findings
 import (
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
@@ -11,8 +11,8 @@ import (
 )
 
 // findingOf returns the record of a symptom, which must have its sightings.
-func (k *Keeper) findingOf(s trial.Symptom) huntfolder.Finding {
-	f := huntfolder.Finding{Check: s.Check, Subject: s.Subject, Cause: s.Cause, Broad: s.Broad, Former: s.Former, Summary: s.Summary, Sightings: s.Sightings}
+func (k *Keeper) findingOf(s trial.Symptom) campaignfolder.Finding {
+	f := campaignfolder.Finding{Check: s.Check, Subject: s.Subject, Cause: s.Cause, Broad: s.Broad, Former: s.Former, Summary: s.Summary, Sightings: s.Sightings}
 	f.Known = k.known.Has(f)
 	return f
 }
@@ -20,7 +20,7 @@ func (k *Keeper) findingOf(s trial.Symptom) huntfolder.Finding {
 // Knows reports whether the user has accepted such a symptom.
 func (k *Keeper) Knows(s trial.Symptom) bool { return k.findingOf(s).Known }
 
-func (k *Keeper) isKnown(f huntfolder.Failure) bool { return k.known.Has(f.Finding()) }
+func (k *Keeper) isKnown(f campaignfolder.Failure) bool { return k.known.Has(f.Finding()) }
 
 // FailuresIn returns the symptoms of a run with their sightings.
 func (k *Keeper) FailuresIn(result runfolder.Result) (all []trial.Symptom) {
@@ -43,7 +43,7 @@ func (k *Keeper) DoubtsIn(result runfolder.Result) (all []trial.Symptom) {
 }
 
 // narrowSightings keeps only the faults that the shrinking has left, so that the proposed entry names one that is to blame.
-func (k *Keeper) narrowSightings(f *huntfolder.Failure, left []check.Fault) {
+func (k *Keeper) narrowSightings(f *campaignfolder.Failure, left []check.Fault) {
 	names := known.FaultNames(k.system, left, 0)
 	f.Sightings = slices.Clone(f.Sightings)
 	for i, s := range f.Sightings {

@@ -4,14 +4,14 @@ import (
 	"os"
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/runfolder"
 	"whitewater/internal/trial"
 )
 
 // explainedBy returns the causes of the earlier failures that a named fault explains: their run had that fault among others, and the same
 // symptom. A list keeps such a failure if it ends while it halves a round, and names the fault when it is continued.
-func (k *Keeper) explainedBy(s trial.Symptom, fault huntfolder.Trigger) (causes []string) {
+func (k *Keeper) explainedBy(s trial.Symptom, fault campaignfolder.Trigger) (causes []string) {
 	for _, f := range k.failures {
 		needsFaults := f.Control == nil || f.Control.Outcome == runfolder.NeedsFaults
 		if f.Item != "" || !needsFaults || !trial.SameFailure(s, identityOf(f)) {
@@ -46,7 +46,7 @@ func (k *Keeper) runsOf(causes []string) (numbers []int, _ error) {
 
 // drop deletes the failures with some causes.
 func (k *Keeper) drop(causes []string) error {
-	k.failures = slices.DeleteFunc(k.failures, func(f huntfolder.Failure) bool { return slices.Contains(causes, f.Cause) })
+	k.failures = slices.DeleteFunc(k.failures, func(f campaignfolder.Failure) bool { return slices.Contains(causes, f.Cause) })
 	for _, cause := range causes {
 		if err := os.RemoveAll(k.o.Folder.FailureDir(cause)); err != nil {
 			return err

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -34,7 +34,7 @@ func (k *Keeper) shrink(ctx context.Context, i int) error {
 		f.Control = nil // the failure is so rare that the control run has missed it
 	}
 	if shrinkErr == nil {
-		f.Smallest, f.Triggers = new(huntfolder.Example), k.shrunkTriggers(result)
+		f.Smallest, f.Triggers = new(campaignfolder.Example), k.shrunkTriggers(result)
 		*f.Smallest, err = k.keep(&f, smallest, result)
 	} else if result.Plan != p {
 		f.Found, err = k.keep(&f, found, result)
@@ -53,7 +53,7 @@ func (k *Keeper) shrinkDir() string { return filepath.Join(k.o.Folder.WorkDir(),
 const runsPerCostlyStart = 4
 
 // reduce runs the shrinker, and shows its progress. The runs that have failed stay in shrinkDir.
-func (k *Keeper) reduce(ctx context.Context, f huntfolder.Failure, p *plan.Plan, first shrink.Outcome, end time.Time, familiar func(shrink.Outcome) bool) (shrink.Result, error) {
+func (k *Keeper) reduce(ctx context.Context, f campaignfolder.Failure, p *plan.Plan, first shrink.Outcome, end time.Time, familiar func(shrink.Outcome) bool) (shrink.Result, error) {
 	show := func(cause string, p *plan.Plan) {
 		k.campaign.Lock()
 		defer k.campaign.Unlock()
@@ -86,7 +86,7 @@ func (k *Keeper) reduce(ctx context.Context, f huntfolder.Failure, p *plan.Plan,
 
 // tryFor returns the function with which the shrinker runs a plan. Of a run that fails with the same cause, all but the nodes' data stays
 // in the folder "work".
-func (k *Keeper) tryFor(f huntfolder.Failure, work string) func(context.Context, *plan.Plan) (shrink.Outcome, error) {
+func (k *Keeper) tryFor(f campaignfolder.Failure, work string) func(context.Context, *plan.Plan) (shrink.Outcome, error) {
 	var tries atomic.Int64
 	return func(ctx context.Context, p *plan.Plan) (shrink.Outcome, error) {
 		try := int(tries.Add(1))
@@ -99,7 +99,7 @@ func (k *Keeper) tryFor(f huntfolder.Failure, work string) func(context.Context,
 			return shrink.Outcome{}, os.RemoveAll(run.Dir)
 		}
 		isKnownBug := func(s trial.Symptom) bool { // it may fail the same check
-			return k.known.Has(huntfolder.Finding{Summary: s.Summary, Sightings: s.Sightings}) && !k.isKnown(f)
+			return k.known.Has(campaignfolder.Finding{Summary: s.Summary, Sightings: s.Sightings}) && !k.isKnown(f)
 		}
 		outcome := k.outcomeAmong(slices.DeleteFunc(k.FailuresIn(result), isKnownBug), result, f, run.Dir)
 		if err != nil || !outcome.Failed {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"whitewater/internal/base/phrase"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/check"
@@ -23,7 +23,7 @@ const mostBlamed = 8
 var closingRemark = regexp.MustCompile(`\s*\([^()]*\)$`)
 
 // triggerOf describes a failed run.
-func (k *Keeper) triggerOf(o shrink.Outcome) (t huntfolder.Trigger) {
+func (k *Keeper) triggerOf(o shrink.Outcome) (t campaignfolder.Trigger) {
 	for part := range strings.SplitSeq(closingRemark.ReplaceAllString(o.Message, ""), "; ") {
 		t.Messages = append(t.Messages, phrase.Kind(part))
 	}
@@ -41,11 +41,11 @@ func (k *Keeper) triggerOf(o shrink.Outcome) (t huntfolder.Trigger) {
 
 // shrunkTriggers returns the trigger of a shrunk scenario, if that is small and has failed more than once. Only services have triggers:
 // among nodes that are alike, nearly any fault can lead to the same bug.
-func (k *Keeper) shrunkTriggers(r shrink.Result) []huntfolder.Trigger {
+func (k *Keeper) shrunkTriggers(r shrink.Result) []campaignfolder.Trigger {
 	if !k.system.Has(system.Services) || shrink.Faults(r.Plan) > mostBlamed || r.Failed < 2 {
 		return nil
 	}
-	return []huntfolder.Trigger{k.triggerOf(r.Example)}
+	return []campaignfolder.Trigger{k.triggerOf(r.Example)}
 }
 
 // kindsOf returns the kind of an ordinary fault for each service that it has hit.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/shrink"
 	"whitewater/internal/plan"
 	"whitewater/internal/runfolder"
@@ -20,23 +20,23 @@ const mostRepeats, mostInVain = 2, 4
 // unexplained is a run that has failed with an old cause, but without the faults of any scenario that was shrunk for it.
 // If the hunt ends before it is shrunk, it stays a run of that cause.
 type unexplained struct {
-	run     huntfolder.Run
+	run     campaignfolder.Run
 	cause   string // of the first failure with its key
 	plan    *plan.Plan
 	outcome shrink.Outcome
 }
 
 // relative returns the index of a failure with a key, one of whose triggers passes a test, or -1.
-func (k *Keeper) relative(key string, test func(huntfolder.Trigger) bool) int {
-	return slices.IndexFunc(k.failures, func(f huntfolder.Failure) bool { return f.Key == key && slices.ContainsFunc(f.Triggers, test) })
+func (k *Keeper) relative(key string, test func(campaignfolder.Trigger) bool) int {
+	return slices.IndexFunc(k.failures, func(f campaignfolder.Failure) bool { return f.Key == key && slices.ContainsFunc(f.Triggers, test) })
 }
 
 func (k *Keeper) withCause(cause string) int {
-	return slices.IndexFunc(k.failures, func(f huntfolder.Failure) bool { return f.Cause == cause })
+	return slices.IndexFunc(k.failures, func(f campaignfolder.Failure) bool { return f.Cause == cause })
 }
 
 // explain counts a run with an old cause under the failure that fits it best, and keeps it if none has its faults. The caller holds the lock.
-func (k *Keeper) explain(run *huntfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
+func (k *Keeper) explain(run *campaignfolder.Run, p *plan.Plan, result runfolder.Result, dir string) error {
 	first, kept := k.failures[k.withCause(run.Cause)], filepath.Join(k.o.Folder.WorkDir(), "unexplained")
 	outcome := k.outcomeOf(result, first, kept)
 	if !first.Divisible() || !outcome.Failed {
@@ -68,7 +68,7 @@ func (k *Keeper) shrinkUnexplained(ctx context.Context) (err error) {
 		return nil
 	}
 	first := &k.failures[i]
-	f := huntfolder.Failure{Cause: first.Cause, Broad: first.Broad, Key: first.Key, Summary: u.run.Summary, Run: u.run.Number, At: u.run.At}
+	f := campaignfolder.Failure{Cause: first.Cause, Broad: first.Broad, Key: first.Key, Summary: u.run.Summary, Run: u.run.Number, At: u.run.At}
 	for _, one := range u.run.Findings {
 		if !one.Known {
 			f.Sightings = append(f.Sightings, one.Sightings...)
@@ -96,7 +96,7 @@ func (k *Keeper) shrinkUnexplained(ctx context.Context) (err error) {
 	return errors.Join(err, k.o.Folder.SaveFailure(*first))
 }
 
-func (k *Keeper) setApart(f huntfolder.Failure, u *unexplained, shrunk shrink.Result) (err error) {
+func (k *Keeper) setApart(f campaignfolder.Failure, u *unexplained, shrunk shrink.Result) (err error) {
 	f.Found, err = k.keep(&f, found, shrink.Result{Plan: u.plan, Example: u.outcome, Failed: 1, Tried: 1})
 	if err != nil {
 		return err

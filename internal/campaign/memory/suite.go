@@ -32,11 +32,11 @@ type Test struct {
 	Name      string        `json:"name"`
 	RunsAlone bool          `json:"alone,omitempty"`
 	Took      time.Duration `json:"took"`
-	Courses   []Course      `json:"courses,omitempty"`
+	Traces    []CallTrace   `json:"courses,omitempty"`
 }
 
-// Course is one call of a test, or its background work.
-type Course struct {
+// CallTrace is one call of a test, or its background work.
+type CallTrace struct {
 	Call     Key         `json:"call"`
 	Words    []int       `json:"words,omitempty"` // see [request.Record]
 	Requests map[Key]int `json:"requests,omitempty"`
@@ -111,7 +111,7 @@ func (s Suite) timesOutside(names []string) map[Key]int {
 		if slices.Contains(names, t.Name) {
 			continue
 		}
-		for _, c := range t.Courses {
+		for _, c := range t.Traces {
 			times[c.Call]++
 		}
 	}
@@ -125,7 +125,7 @@ func (s Suite) IsNew(t Test, now Suite) bool {
 		return len(s.Tests) > 0
 	}
 	counted := func(t Test) (calls []Key) {
-		for _, c := range t.Courses {
+		for _, c := range t.Traces {
 			before, isOld := s.Calls[c.Call]
 			after, isLeft := now.Calls[c.Call]
 			varies := (isOld && before.Times == 0) || (isLeft && after.Times == 0) || (!isOld && !isLeft)

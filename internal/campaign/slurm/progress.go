@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 )
@@ -58,9 +58,9 @@ func countTasks(tasks []Task) string {
 
 // countFaults leaves out the shards that have no list yet.
 func (p *Progress) countFaults() (done, failures string) {
-	var all huntfolder.Checklist
+	var all campaignfolder.Checklist
 	for task := 1; task <= p.job.Tasks; task++ {
-		list, err := (&huntfolder.Folder{Dir: p.job.ShardDir(task)}).Checklist()
+		list, err := (&campaignfolder.Folder{Dir: p.job.ShardDir(task)}).Checklist()
 		if err == nil && list != nil {
 			all.Entries = append(all.Entries, list.Entries...)
 		}
@@ -77,7 +77,7 @@ func (p *Progress) countRuns() (done, failures string) {
 
 // read ignores a folder that cannot be read. The merge reports it.
 func (p *Progress) read(task int) {
-	runs, next, _ := (&huntfolder.Folder{Dir: p.job.ShardDir(task)}).RunsFrom(p.offsets[task])
+	runs, next, _ := (&campaignfolder.Folder{Dir: p.job.ShardDir(task)}).RunsFrom(p.offsets[task])
 	p.offsets[task] = next
 	p.runs += len(runs)
 	for _, r := range runs {
@@ -117,7 +117,7 @@ func (j *Job) Troubles(tasks []Task) []string {
 		if len(numbers[trouble]) > 1 {
 			each = "each task of "
 		}
-		line := each + huntfolder.NameShards(numbers[trouble]) + " " + trouble
+		line := each + campaignfolder.NameShards(numbers[trouble]) + " " + trouble
 		log := j.Log(numbers[trouble][0])
 		if last := lastLine(log); last != "" {
 			line += "; " + log + " ends with: " + last

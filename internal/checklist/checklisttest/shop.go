@@ -21,8 +21,8 @@ roles:
   db: {command: [db], ports: {sql: 5432}}
 `
 
-// Drawer returns that of the services api, pay and db, with some values of --faults.
-func Drawer(t testing.TB, faults ...string) repertoire.Repertoire {
+// Repertoire returns that of the services api, pay and db, with some values of --faults.
+func Repertoire(t testing.TB, faults ...string) repertoire.Repertoire {
 	t.Helper()
 	sys, err := system.Parse("shop.yaml", []byte(shop))
 	if err != nil {

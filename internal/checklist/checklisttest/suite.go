@@ -36,7 +36,7 @@ func Source(d repertoire.Repertoire, records []request.Record, runs []survey.Spa
 		s.Add(r)
 	}
 	s.End()
-	return survey.Source{Drawer: d, Survey: s, Totals: Totals(records), Since: 1, WithForgotten: true}
+	return survey.Source{Repertoire: d, Survey: s, Totals: Totals(records), Since: 1, WithForgotten: true}
 }
 
 // Strike adds the faults of a step to those of a run. Each has its number as its time. None hits the request of the name "missed".

@@ -120,7 +120,7 @@ func (d *Driver) planOf(tries []*try, timing Timing) (*plan.Plan, error) {
 	case !d.isNewlyWrong(tries[0].task):
 		steps = append(Calm(calmTime), steps...)
 	}
-	p, err := listplan.Around(d.o.Drawer, steps, tries[0].Template)
+	p, err := listplan.Around(d.o.Repertoire, steps, tries[0].Template)
 	if err == nil && tries[0].NeedsOneClient {
 		p.Load.Clients = 1
 	}
@@ -129,7 +129,7 @@ func (d *Driver) planOf(tries []*try, timing Timing) (*plan.Plan, error) {
 
 func (d *Driver) stepsOf(tries []*try, timing Timing) (steps []plan.Step) {
 	for _, one := range tries {
-		steps = append(steps, one.Steps(d.o.Drawer.System, timing)...)
+		steps = append(steps, one.Steps(d.o.Repertoire.System, timing)...)
 	}
 	return steps
 }
@@ -337,7 +337,7 @@ func (c *Copy) handOn(one *try, faults []check.Fault) {
 }
 
 func (d *Driver) hasFailed(one *try) bool {
-	return one.judged != nil && !one.OnlyWarns && judge.Fails(*one.judged, d.o.Drawer.System.Promises)
+	return one.judged != nil && !one.OnlyWarns && judge.Fails(*one.judged, d.o.Repertoire.System.Promises)
 }
 
 // note takes the evidence of an attempt.

@@ -12,7 +12,7 @@ import (
 
 // Options of a driver. All are required.
 type Options struct {
-	Drawer repertoire.Repertoire
+	Repertoire repertoire.Repertoire
 	// Copies is how many can run at a time, and BusyCopies how many keep all processors busy.
 	Copies, BusyCopies int
 	TestsPerSuite      int           // so many single tests take as long as the suite
@@ -55,7 +55,7 @@ type Driver struct {
 
 // New returns a driver with the entries of an earlier call, if there was one. Those without a verdict get another chance.
 func New(o Options, earlier []listed.Result) *Driver {
-	d := &Driver{o: o, hasOneRound: !canCheckRounds(o.Drawer.System)}
+	d := &Driver{o: o, hasOneRound: !canCheckRounds(o.Repertoire.System)}
 	for _, e := range earlier {
 		d.entries = append(d.entries, recall(e))
 	}
@@ -74,7 +74,7 @@ func (d *Driver) Add(items ...listed.Fault) {
 			d.entries = append(d.entries, recall(listed.Result{Fault: d.o.Recall(i)}))
 		}
 	}
-	d.order = NewOrder(d.o.Drawer.System, d.faults())
+	d.order = NewOrder(d.o.Repertoire.System, d.faults())
 	d.urgent = slices.SortedStableFunc(slices.Values(d.entries), func(x, y *entry) int { return d.order.Compare(x.Fault, y.Fault) })
 	d.update()
 }

@@ -38,7 +38,7 @@ func TestDriver_MakesEachFaultOfASoundSystemOnce(t *testing.T) {
 	for _, ofSuite := range [][]survey.Span{runs, nil} {
 		o, shown := optionsOf(t), 0
 		o.Judged = func(row []listed.Result) { shown += len(row) }
-		items, _ := survey.List(checklisttest.Source(o.Drawer, records, ofSuite))
+		items, _ := survey.List(checklisttest.Source(o.Repertoire, records, ofSuite))
 		items[1].NeedsOneClient = true
 		w := newWorld(t, o, items, nil).finish()
 		w.want(listed.Survived)
@@ -444,7 +444,7 @@ func TestDriver_ConfirmsOnlyTheFirstTestThatShowsABug(t *testing.T) {
 
 func TestDriver_KeepsEachCopyToOneTemplate(t *testing.T) {
 	o, items := optionsOf(t), lostReplies(8)
-	o.Drawer.Templates = []string{"first", "second"}
+	o.Repertoire.Templates = []string{"first", "second"}
 	listed.Under("second", items[2:6])
 	w := newWorld(t, o, items, map[string]trait{items[3].Name(): damages})
 	for w.step() {

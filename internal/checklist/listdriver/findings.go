@@ -80,7 +80,7 @@ func (d *Driver) causeRepeatedBy(warned *entry) string {
 // symptomOf returns that of an attempt that has failed.
 func (d *Driver) symptomOf(one *try, faults []check.Fault) trial.Symptom {
 	own := slices.DeleteFunc(slices.Clone(faults), func(f check.Fault) bool { return !one.IsBehind(f) })
-	return tracedTo(one, trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Drawer.System, own))
+	return tracedTo(one, trial.SymptomOf(judge.FindingOf(*one.judged)).After(d.o.Repertoire.System, own))
 }
 
 // concludeKnown settles the wrong results that the user knows, if the checks of their round have passed without a warning.

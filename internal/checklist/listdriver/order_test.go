@@ -9,7 +9,7 @@ import (
 )
 
 func TestOrder_LetsNoFaultMendOrExcuseAnother(t *testing.T) {
-	d := checklisttest.Drawer(t)
+	d := checklisttest.Repertoire(t)
 	order := NewOrder(d.System, itemsOf(optionsOf(t), checklisttest.Shop()...))
 	of := func(kind listed.Kind, service string) listed.Fault {
 		return listed.Fault{Kind: kind, Service: service}

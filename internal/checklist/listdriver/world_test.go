@@ -66,7 +66,7 @@ type run struct {
 
 func optionsOf(t testing.TB, faults ...string) Options {
 	return Options{
-		Drawer: checklisttest.Drawer(t, faults...), Copies: 2, BusyCopies: 2, HalveFor: time.Hour,
+		Repertoire: checklisttest.Repertoire(t, faults...), Copies: 2, BusyCopies: 2, HalveFor: time.Hour,
 		Recall:  func(f listed.Fault) listed.Fault { return f },
 		IsKnown: func(trial.Symptom) bool { return false }, Suspected: func(int, string) {}, Judged: func([]listed.Result) {},
 		Decided: func(listed.Decision) {}, Dropped: func(int, string, string) {},
@@ -75,7 +75,7 @@ func optionsOf(t testing.TB, faults ...string) Options {
 
 func itemsOf(o Options, pass ...[]request.Record) []listed.Fault {
 	records, runs := checklisttest.SuiteRuns(3, pass...)
-	items, _ := survey.List(checklisttest.Source(o.Drawer, records, runs))
+	items, _ := survey.List(checklisttest.Source(o.Repertoire, records, runs))
 	return items
 }
 
@@ -117,7 +117,7 @@ func (w *world) step() bool {
 func (w *world) start() {
 	c, err := w.Begin(w.terms)
 	w.must(err)
-	r := &run{world: w, copy: c, look: Look{HasAllChecks: true, Source: checklisttest.Source(w.o.Drawer, nil, nil)}}
+	r := &run{world: w, copy: c, look: Look{HasAllChecks: true, Source: checklisttest.Source(w.o.Repertoire, nil, nil)}}
 	w.runs = append(w.runs, r)
 	w.running = append(w.running, r)
 }
@@ -214,7 +214,7 @@ func (r *run) attempt(one *try, is trait, now int64) {
 
 func (r *run) Symptoms(result runfolder.Result) (all []trial.Symptom) {
 	for _, s := range trial.Symptoms(result.Findings) {
-		all = append(all, s.After(r.o.Drawer.System, r.look.Faults))
+		all = append(all, s.After(r.o.Repertoire.System, r.look.Faults))
 	}
 	return all
 }

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/plan"
 	"whitewater/internal/report/brief"
@@ -19,11 +19,11 @@ import (
 
 // List is a campaign's folder, read for showing its checklist. Its Checklist is nil if the campaign has none.
 type List struct {
-	huntfolder.Summary
-	Manifest  huntfolder.Manifest
+	campaignfolder.Summary
+	Manifest  campaignfolder.Manifest
 	Dir       string
 	Histories Histories
-	ExampleOf func(huntfolder.Group) Example
+	ExampleOf func(campaignfolder.Group) Example
 }
 
 // Example is the run that shows a failure best. Fields are empty if the folder lacks their file.
@@ -61,7 +61,7 @@ func (c listCell) Remark() string {
 func (l *List) cellOf(e listed.Result) listCell {
 	c := listCell{Result: e, Look: lookAt(e), History: l.Histories[e.Name()]}
 	c.Text = strings.TrimPrefix(e.Text, plan.FindCommand+": ") // the text names the test or the command
-	if i := slices.IndexFunc(l.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
+	if i := slices.IndexFunc(l.Failures, func(g campaignfolder.Group) bool { return g.Cause == e.Cause }); i >= 0 {
 		example := l.ExampleOf(l.Failures[i])
 		c.Report, c.Link, c.Again = example.Report, example.Link, example.Again
 	}

@@ -3,7 +3,7 @@ package listpage
 import (
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 )
 
@@ -20,7 +20,7 @@ type otherFault struct {
 }
 
 // FindingOf returns the finding of a failure that a fault of the list has shown, and nil for another failure.
-func (l *List) FindingOf(g huntfolder.Group) *Finding {
+func (l *List) FindingOf(g campaignfolder.Group) *Finding {
 	if l.Checklist == nil {
 		return nil
 	}
@@ -96,7 +96,7 @@ func (l *List) Warned() (all []Finding) {
 		if _, found := l.ownerOf(c.Cause); found {
 			continue
 		}
-		at := slices.IndexFunc(all, func(f Finding) bool { return huntfolder.SameWords(f.Text, c.Text) })
+		at := slices.IndexFunc(all, func(f Finding) bool { return campaignfolder.SameWords(f.Text, c.Text) })
 		switch {
 		case at < 0:
 			all = append(all, Finding{listCell: c})

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/report/brief"
 	"whitewater/internal/runfolder"
@@ -32,7 +32,7 @@ type step struct {
 }
 
 // ReadHistories reads the journal of a list, which may be nil. If the page has no room for all histories, the gravest marks get theirs.
-func ReadHistories(folder *huntfolder.Folder, list *huntfolder.Checklist) (Histories, error) {
+func ReadHistories(folder *campaignfolder.Folder, list *campaignfolder.Checklist) (Histories, error) {
 	if list == nil {
 		return nil, nil
 	}
@@ -106,7 +106,7 @@ func shortened(steps []step, most int) brief.List[step] {
 }
 
 func linkToRun(dir string, number int) string {
-	report := filepath.Join(huntfolder.KeptRunPath(number), runfolder.ReportFile)
+	report := filepath.Join(campaignfolder.KeptRunPath(number), runfolder.ReportFile)
 	if _, err := os.Stat(filepath.Join(dir, report)); err != nil {
 		return ""
 	}

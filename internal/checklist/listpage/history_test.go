@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 )
 
 func TestReadHistories_StayBoundedAndKeepWhatExplainsTheGravestMark(t *testing.T) {
-	folder := &huntfolder.Folder{Dir: t.TempDir()}
-	list := &huntfolder.Checklist{}
+	folder := &campaignfolder.Folder{Dir: t.TempDir()}
+	list := &campaignfolder.Checklist{}
 	add := func(standing listed.Standing) string {
 		e := listed.Result{Fault: listed.Fault{Title: fmt.Sprint(len(list.Entries))}, Standing: standing}
 		list.Entries = append(list.Entries, e)

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/check"
 	"whitewater/internal/report/brief"
@@ -30,13 +30,13 @@ func (l *List) Results(whole runfolder.Result) (all []runfolder.Result) {
 		switch e.Standing {
 		case listed.Failed:
 			r.Verdict = check.Fail
-			if slices.ContainsFunc(l.Instrumented, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) {
+			if slices.ContainsFunc(l.Instrumented, func(g campaignfolder.Group) bool { return g.Cause == e.Cause }) {
 				r.Verdict = check.Unknown
-				r.Findings = huntfolder.InDoubt(runfolder.Instruments, r.Summary)
+				r.Findings = campaignfolder.InDoubt(runfolder.Instruments, r.Summary)
 			}
 		case listed.LeftOut:
 			r.Verdict = check.Unknown
-			if !slices.ContainsFunc(l.Failures, func(g huntfolder.Group) bool { return g.Cause == e.Cause }) && l.Verdict == check.Pass { // it is known
+			if !slices.ContainsFunc(l.Failures, func(g campaignfolder.Group) bool { return g.Cause == e.Cause }) && l.Verdict == check.Pass { // it is known
 				r.Verdict = check.Pass
 			}
 		case listed.Warned, listed.Known:

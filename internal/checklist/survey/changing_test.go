@@ -16,7 +16,7 @@ func TestSurvey_NamesOnlyTheChangingCallsWithAnEffect(t *testing.T) {
 			records[i].Name += "/other"
 		}
 	}
-	got := checklisttest.Source(checklisttest.Drawer(t), records, runs).Survey.ChangingCalls()
+	got := checklisttest.Source(checklisttest.Repertoire(t), records, runs).Survey.ChangingCalls()
 	if want := []string{"POST /a/other"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -9,7 +9,7 @@ import (
 func TestList_KnowsTheFixturesOfTheTests(t *testing.T) {
 	seeds := checklisttest.Connection("clients", "db", "INSERT INTO carts")
 	call := checklisttest.Connection("clients", "pay", "POST /refunds")
-	shop, _ := listOf(checklisttest.Drawer(t), checklisttest.Passes(3, append(checklisttest.Shop(), seeds, call)...))
+	shop, _ := listOf(checklisttest.Repertoire(t), checklisttest.Passes(3, append(checklisttest.Shop(), seeds, call)...))
 	fixtures := 0
 	for _, i := range shop {
 		if i.IsAtFixture != (i.Place == "clients → db") {
@@ -19,7 +19,7 @@ func TestList_KnowsTheFixturesOfTheTests(t *testing.T) {
 			fixtures++
 		}
 	}
-	alone, _ := listOf(checklisttest.Drawer(t), checklisttest.Passes(3, seeds))
+	alone, _ := listOf(checklisttest.Repertoire(t), checklisttest.Passes(3, seeds))
 	if fixtures == 0 || alone[0].Place != "clients → db" || alone[0].IsAtFixture {
 		t.Errorf("the shop has %d faults at fixtures, and a store that only tests use has %+v", fixtures, alone[0])
 	}

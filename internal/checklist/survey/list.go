@@ -27,11 +27,11 @@ const Choices = "kill, pause, power, request, stop; at requests: lose, lose-repl
 
 // Source is what a list is made from.
 type Source struct {
-	Drawer    repertoire.Repertoire // says which faults the user allows, and which the system must survive
-	Survey    *Survey
-	Reach     *Reach // nil: each attempt runs the whole suite
-	Totals    request.Summary
-	Completed []string // the services that have ended by themselves
+	Repertoire repertoire.Repertoire // says which faults the user allows, and which the system must survive
+	Survey     *Survey
+	Reach      *Reach // nil: each attempt runs the whole suite
+	Totals     request.Summary
+	Completed  []string // the services that have ended by themselves
 	// Since is when the last pass of the load began. A request that was not made since then belongs to no pass. Without passes, it is 0.
 	Since  int64
 	Passes int // of the suite that have ended in that run
@@ -51,9 +51,9 @@ type lister struct {
 }
 
 func newLister(s Source) *lister {
-	l := &lister{Source: s, sys: s.Drawer.System, routes: s.Survey.sortedRoutes(), links: s.Survey.links(), allowed: map[request.Aim]bool{}}
+	l := &lister{Source: s, sys: s.Repertoire.System, routes: s.Survey.sortedRoutes(), links: s.Survey.links(), allowed: map[request.Aim]bool{}}
 	l.isListed = map[string]bool{}
-	d := s.Drawer
+	d := s.Repertoire
 	if s.WithForgotten {
 		d.Asked = append(slices.Clone(d.Asked), request.Forget)
 	}
@@ -231,7 +231,7 @@ func (l *lister) addEffect(one route, u *usage) {
 	if !l.add(crash) && !l.allowed[one.aim(request.Lose)] { // the caller is a test
 		l.add(with(row, listed.Crash, "server crashes", one.aim(request.KillCallee)))
 	}
-	if isPop && l.Drawer.Skips() {
+	if isPop && l.Repertoire.Skips() {
 		l.add(listed.Fault{Kind: listed.LongPause, Title: "caller sleeps long", Aim: one.aim(request.PauseCaller)})
 	}
 	l.addVariants(one, u)
@@ -286,7 +286,7 @@ func (l *lister) addDecision(one route, u *usage) {
 	if l.sys.Roles.Named(one.from).Size() > 1 {
 		l.add(listed.Fault{Kind: listed.Paused, Title: "caller paused", Aim: one.aim(request.PauseCaller), IsOptional: isRare})
 	}
-	if l.Drawer.Skips() {
+	if l.Repertoire.Skips() {
 		l.add(listed.Fault{Kind: listed.LongPause, Title: "caller sleeps long", Aim: one.aim(request.PauseCaller), IsOptional: isRare})
 	}
 }
@@ -341,7 +341,7 @@ func (l *lister) addHangs(on link, effects, reads []route) {
 	anyIdle := route{on, request.AnyName}
 	l.add(listed.Fault{Kind: listed.Idle, Subject: listed.OfConnections, Title: "closed while idle", Aim: anyIdle.aim(request.CloseIdle), IsOptional: true})
 	l.add(listed.Fault{Kind: listed.Idle, Subject: listed.OfConnections, Title: "reset while idle", Aim: anyIdle.aim(request.ResetIdle), IsOptional: true})
-	isUnasked := !l.Drawer.Draws(request.Forget)
+	isUnasked := !l.Repertoire.Draws(request.Forget)
 	l.add(listed.Fault{Kind: listed.Forgotten, Subject: listed.OfConnections, Title: "forgotten", Aim: anyIdle.aim(request.Forget), IsOptional: true, OnlyWarns: isUnasked})
 }
 
@@ -353,7 +353,7 @@ func (l *lister) addService(role system.Role) {
 		i.Place = role.Name
 		i.Subject = listed.OfService
 		i.Service = role.Name
-		if l.Drawer.Has(needs) {
+		if l.Repertoire.Has(needs) {
 			i.Sites = l.sitesOf(i)
 			l.items = append(l.items, i)
 		}
@@ -364,7 +364,7 @@ func (l *lister) addService(role system.Role) {
 		add(check.FaultPower, listed.Fault{Kind: listed.Power, Title: "power loss", IsOptional: true})
 	}
 	// Without a restart policy, a service is started only by somebody who waits for its dependencies.
-	mayStartAlone := role.IsSupervised() && l.Drawer.Has(check.FaultKill)
+	mayStartAlone := role.IsSupervised() && l.Repertoire.Has(check.FaultKill)
 	for _, one := range l.links {
 		isDependency := one.from == role.Name && one.to != role.Name
 		if mayStartAlone && isDependency && l.sys.Roles.Named(one.to).IsExposed() {

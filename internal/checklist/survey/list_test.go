@@ -41,7 +41,7 @@ func subjectsOf(items []listed.Fault, kind listed.Kind) (all []string) {
 
 func TestSurvey_FindsTheEffects(t *testing.T) {
 	const commit = "COMMIT after INSERT INTO a"
-	d := checklisttest.Drawer(t)
+	d := checklisttest.Repertoire(t)
 	for _, c := range []struct{ name, to, requests, want string }{
 		{"a transaction that wrote", "db", "BEGIN, INSERT INTO a, UPDATE b, " + commit, commit},
 		{"one that has only read", "db", "BEGIN, SELECT FROM a, COMMIT", ""},
@@ -60,7 +60,7 @@ func TestSurvey_FindsTheEffects(t *testing.T) {
 }
 
 func TestList_NamesAnEffectThatIsTooRare(t *testing.T) {
-	items, rare := listOf(checklisttest.Drawer(t), checklisttest.Passes(1, checklisttest.Connection("api", "pay", "POST /refunds")))
+	items, rare := listOf(checklisttest.Repertoire(t), checklisttest.Passes(1, checklisttest.Connection("api", "pay", "POST /refunds")))
 	if !slices.Equal(rare, []string{"api → pay: POST /refunds"}) || len(subjectsOf(items, listed.LostReply)) > 0 {
 		t.Errorf("rare: %q; items: %v", rare, items)
 	}
@@ -75,7 +75,7 @@ func TestList_HasThreeCrashesForAMigrationOfAnyLength(t *testing.T) {
 	for n := range records {
 		records[n].Phase = request.Starting
 	}
-	items, _ := listOf(checklisttest.Drawer(t), records)
+	items, _ := listOf(checklisttest.Repertoire(t), records)
 	var got []string
 	for _, i := range items {
 		if i.Aim.Name != "" {
@@ -107,7 +107,7 @@ func drawConnections(t *rapid.T) [][]request.Record {
 }
 
 func TestList_IsTheSameForAnyOrderOfConnections(t *testing.T) {
-	d := checklisttest.Drawer(t)
+	d := checklisttest.Repertoire(t)
 	rapid.Check(t, func(t *rapid.T) {
 		connections := drawConnections(t)
 		want, _ := listOf(d, checklisttest.Passes(3, connections...))
@@ -119,7 +119,7 @@ func TestList_IsTheSameForAnyOrderOfConnections(t *testing.T) {
 }
 
 func TestList_HasDistinctNamesAndOneFaultInsideATransaction(t *testing.T) {
-	d := checklisttest.Drawer(t)
+	d := checklisttest.Repertoire(t)
 	rapid.Check(t, func(t *rapid.T) {
 		items, _ := listOf(d, checklisttest.Passes(3, drawConnections(t)...))
 		names := map[string]bool{}
@@ -135,18 +135,18 @@ func TestList_HasDistinctNamesAndOneFaultInsideATransaction(t *testing.T) {
 
 func TestList_ObeysTheChoiceOfFaults(t *testing.T) {
 	for _, then := range request.Actions() {
-		for _, i := range shopList(checklisttest.Drawer(t, "-"+string(then))) {
+		for _, i := range shopList(checklisttest.Repertoire(t, "-"+string(then))) {
 			if i.Aim.Then == then || (i.After != nil && i.After.Then == then) {
 				t.Errorf("without %s, the list has %s", then, i.Name())
 			}
 		}
 	}
-	for _, i := range shopList(checklisttest.Drawer(t, "lose-reply")) {
+	for _, i := range shopList(checklisttest.Repertoire(t, "lose-reply")) {
 		if i.Aim.Then != request.LoseReply {
 			t.Errorf("with only lose-reply, the list has %s", i.Name())
 		}
 	}
-	for _, i := range shopList(checklisttest.Drawer(t, "-kill")) {
+	for _, i := range shopList(checklisttest.Repertoire(t, "-kill")) {
 		if i.Aim.Then.Kills() || i.Kind == listed.Kill || i.Kind == listed.StartAlone {
 			t.Errorf("without kill, the list has %s", i.Name())
 		}
@@ -154,7 +154,7 @@ func TestList_ObeysTheChoiceOfFaults(t *testing.T) {
 }
 
 func TestList_SparesAService(t *testing.T) {
-	d := checklisttest.Drawer(t)
+	d := checklisttest.Repertoire(t)
 	for n := range d.System.Roles {
 		d.System.Roles[n].Spared = d.System.Roles[n].Name == "pay"
 	}
@@ -168,7 +168,7 @@ func TestList_SparesAService(t *testing.T) {
 
 // BenchmarkChecklist makes a list.
 func BenchmarkChecklist(b *testing.B) {
-	d := checklisttest.Drawer(b)
+	d := checklisttest.Repertoire(b)
 	for _, effects := range []int{100, 1000} {
 		var connections [][]request.Record
 		for n := range effects {
@@ -193,7 +193,7 @@ func BenchmarkChecklist(b *testing.B) {
 		}
 		takeSurvey()
 		measure("survey", takeSurvey)
-		source := survey.Source{Drawer: d, Survey: s, Totals: checklisttest.Totals(records), Since: 1}
+		source := survey.Source{Repertoire: d, Survey: s, Totals: checklisttest.Totals(records), Since: 1}
 		measure("list", func() { survey.List(source) })
 	}
 }
@@ -203,7 +203,7 @@ func TestList_ClosesEachTransactionAtAWriteOfItsOwn(t *testing.T) {
 		return checklisttest.Connection("api", "db", slices.Concat([]string{"BEGIN"}, writes, []string{"COMMIT after " + writes[len(writes)-1]})...)
 	}
 	records := checklisttest.Passes(3, transaction("UPDATE a", "UPDATE log"), transaction("UPDATE b", "UPDATE c", "UPDATE log"), transaction("UPDATE d"))
-	items, _ := listOf(checklisttest.Drawer(t), records)
+	items, _ := listOf(checklisttest.Repertoire(t), records)
 	got := map[string]string{}
 	for _, i := range items {
 		if i.Kind == listed.NotDone && strings.HasPrefix(i.Aim.Name, "UPDATE") {
@@ -220,7 +220,7 @@ func TestFollowUps_BringTheirEffectOutWithAFaultThatOutlastsRetries(t *testing.T
 	calls := checklisttest.Connection("api", "pay", "GET /rates", "GET /rates", "POST /refunds")
 	calls[1].Outcome = request.Closed
 	records := checklisttest.Passes(1, calls)
-	source := survey.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records)}
+	source := survey.Source{Repertoire: checklisttest.Repertoire(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records)}
 	for hit, want := range map[request.Action]request.Action{request.Close: request.Lose, request.CutReply: request.Lose, request.Refuse: request.Refuse} {
 		faults := []check.Fault{{Request: &request.Hit{Aim: request.Aim{From: "api", To: "pay", Name: "GET /rates", Then: hit}}}}
 		items := survey.FollowUps(source, nil, faults)
@@ -231,7 +231,7 @@ func TestFollowUps_BringTheirEffectOutWithAFaultThatOutlastsRetries(t *testing.T
 }
 
 func TestRetargeted_MovesOnlyTheFaultsOfALink(t *testing.T) {
-	d := checklisttest.Drawer(t, "lose")
+	d := checklisttest.Repertoire(t, "lose")
 	items, _ := listOf(d, checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /old", "POST /old")))
 	later := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /new", "POST /new"))
 	if len(items) < 2 {
@@ -249,7 +249,7 @@ func TestList_TakesARandomWordForAValue(t *testing.T) {
 	usual := checklisttest.Connection("api", "pay", "PUT /links/{}", "PUT /links/all", "PUT /links/{}", "PUT /links/{}")
 	records := checklisttest.Passes(3, usual)
 	records[6].Name, records[7].Name = "PUT /links/ZrXbUt", "PUT /links/ZrXbUt"
-	source := survey.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: records[4].Sent}
+	source := survey.Source{Repertoire: checklisttest.Repertoire(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: records[4].Sent}
 	items, _ := survey.List(source)
 	if got := subjectsOf(items, listed.LostReply); !slices.Equal(got, []string{"PUT /links/all", "PUT /links/{}"}) {
 		t.Error(got)
@@ -261,7 +261,7 @@ func TestList_AbortsEachWriteOfATransactionWithoutASuite(t *testing.T) {
 		return checklisttest.Connection("api", "db", "BEGIN", write, "UPDATE log", "COMMIT after UPDATE log")
 	}
 	records := checklisttest.Passes(3, transaction("UPDATE a"), transaction("UPDATE b"), checklisttest.Connection("api", "db", "UPDATE c"))
-	source := checklisttest.Source(checklisttest.Drawer(t), records, nil)
+	source := checklisttest.Source(checklisttest.Repertoire(t), records, nil)
 	for n := range source.Totals.Totals {
 		source.Totals.Totals[n].Allows = []request.Action{request.Abort}
 	}
@@ -282,7 +282,7 @@ func TestChoices_NameAllThatAListTries(t *testing.T) {
 	if _, err := repertoire.Choose(names); err != nil {
 		t.Error(err)
 	}
-	for _, f := range shopList(checklisttest.Drawer(t)) {
+	for _, f := range shopList(checklisttest.Repertoire(t)) {
 		if f.Aim.Then != "" && !slices.Contains(names, string(f.Aim.Then)) {
 			t.Errorf("%s is not offered", f.Aim.Then)
 		}

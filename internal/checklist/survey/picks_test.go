@@ -80,7 +80,7 @@ func TestList_PicksTheTestsThatReachASite(t *testing.T) {
 				records[n].Call = request.SeveralCalls
 			}
 		}
-		source := checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs)
+		source := checklisttest.Source(checklisttest.Repertoire(t, "lose-reply"), records, runs)
 		source.Reach = reachOf(t, c.alone)
 		source.Reach.Complete(source.Survey, memory.Suite{})
 		items, _ := survey.List(source)

@@ -32,17 +32,17 @@ func NewReach(serviceOf func(node string) string, tests []runfolder.SingleTest, 
 	r.survey.FollowCalls(runs)
 	err := each(r.survey.Add)
 	r.survey.noteScrutiny()
-	r.compareTests(r.survey.courses())
+	r.compareTests(r.survey.traces())
 	return r, err
 }
 
-// compareTests takes the courses of each.
-func (r *Reach) compareTests(courses [][]memory.Course) {
+// compareTests takes the traces of each.
+func (r *Reach) compareTests(traces [][]memory.CallTrace) {
 	r.isTwin, r.isNeeded = nil, nil
 	isSeen := map[string]bool{}
 	for n, t := range r.tests {
 		var calls strings.Builder
-		for _, c := range courses[n] {
+		for _, c := range traces[n] {
 			if c.Call != memory.KeyOf(trap.Background) {
 				calls.WriteString(string(c.Call))
 			}

@@ -15,7 +15,7 @@ func TestList_FailsEachReadOnce(t *testing.T) {
 	pass := slices.Concat(slices.Repeat([]string{ping}, 30), slices.Repeat([]string{login}, 6), []string{invoices})
 	records := checklisttest.Passes(3, checklisttest.Connection("api", "db", pass...))
 	for then, faults := range map[request.Action][]string{request.Refuse: nil, request.Close: {"close"}} {
-		items, _ := listOf(checklisttest.Drawer(t, faults...), records)
+		items, _ := listOf(checklisttest.Repertoire(t, faults...), records)
 		var failed []string
 		for _, i := range items {
 			if i.Aim.Then == then && i.Subject == i.Aim.Name {
@@ -33,7 +33,7 @@ func TestList_FailsEachReadOnce(t *testing.T) {
 
 func TestList_DemandsTheErrorOfAReadThatEachPassMakes(t *testing.T) {
 	records := checklisttest.Passes(3, checklisttest.Connection("api", "pay", "GET /rates"))
-	source := survey.Source{Drawer: checklisttest.Drawer(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1}
+	source := survey.Source{Repertoire: checklisttest.Repertoire(t), Survey: surveyOf(records), Totals: checklisttest.Totals(records), Since: 1}
 	for passes, isOptional := range map[int]bool{3: false, 9: true} {
 		source.Passes = passes
 		items, _ := survey.List(source)

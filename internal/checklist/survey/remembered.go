@@ -20,8 +20,8 @@ func (o occurrence) keyAt(one route) memory.Key {
 	return memory.KeyOf(one.from, one.to, one.name, o.isEmpty, o.isEffect, o.isRejected, o.writes)
 }
 
-// courses returns the calls of each run in their order, each with its requests. Background work comes first.
-func (s *Survey) courses() [][]memory.Course {
+// traces returns the calls of each run in their order, each with its requests. Background work comes first.
+func (s *Survey) traces() [][]memory.CallTrace {
 	requests := make([]map[int64]map[memory.Key]int, len(s.runs)) // by call
 	for run := range requests {
 		requests[run] = map[int64]map[memory.Key]int{request.NoCall: {}}
@@ -38,10 +38,10 @@ func (s *Survey) courses() [][]memory.Course {
 			own[o.keyAt(one)]++
 		}
 	}
-	all := make([][]memory.Course, len(s.runs))
+	all := make([][]memory.CallTrace, len(s.runs))
 	for run, byCall := range requests {
 		for _, call := range slices.Sorted(maps.Keys(byCall)) {
-			all[run] = append(all[run], memory.Course{Call: memory.KeyOf(s.nameOf(call)), Words: s.words[call], Requests: byCall[call]})
+			all[run] = append(all[run], memory.CallTrace{Call: memory.KeyOf(s.nameOf(call)), Words: s.words[call], Requests: byCall[call]})
 		}
 	}
 	return all
@@ -64,13 +64,13 @@ func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite,
 		r.untangle(whole)
 	}
 	now.Calls = whole.Calls()
-	courses, skipped := r.survey.courses(), map[int]memory.Test{}
+	traces, skipped := r.survey.traces(), map[int]memory.Test{}
 	for n, t := range r.tests {
-		test := memory.Test{Name: t.Name, RunsAlone: t.RunsAlone, Took: time.Duration(t.To - t.From), Courses: courses[n]}
+		test := memory.Test{Name: t.Name, RunsAlone: t.RunsAlone, Took: time.Duration(t.To - t.From), Traces: traces[n]}
 		if isRecalled(t) {
 			test = earlier.Tests[slices.Index(names, t.Name)]
 			skipped[n] = test
-			courses[n] = test.Courses
+			traces[n] = test.Traces
 		} else {
 			r.isNew[n] = earlier.IsNew(test, now)
 		}
@@ -80,7 +80,7 @@ func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite,
 		return memory.Suite{}, false
 	}
 	r.recall(skipped, whole)
-	r.compareTests(courses)
+	r.compareTests(traces)
 	return now, true
 }
 
@@ -88,7 +88,7 @@ func (r *Reach) Complete(whole *Survey, earlier memory.Suite) (now memory.Suite,
 func (s *Survey) numberWordsAfter(earlier memory.Suite) {
 	last := 0
 	for _, t := range earlier.Tests {
-		for _, c := range t.Courses {
+		for _, c := range t.Traces {
 			for _, word := range c.Words {
 				last = max(last, word, -word)
 			}
@@ -121,10 +121,10 @@ func (r *Reach) recall(tests map[int]memory.Test, whole *Survey) {
 		r.tests[n].RunsAlone = tests[n].RunsAlone
 		r.tests[n].To = int64(tests[n].Took)
 		var calls []string
-		for _, c := range tests[n].Courses {
+		for _, c := range tests[n].Traces {
 			calls = append(calls, names[c.Call])
 		}
-		for at, c := range tests[n].Courses {
+		for at, c := range tests[n].Traces {
 			call := int64(request.NoCall)
 			if c.Call != memory.KeyOf(trap.Background) {
 				unused--

@@ -13,7 +13,7 @@ import (
 func TestReach_TakesOverWhatOldTestsDo(t *testing.T) {
 	complete := func(suite, alone string, earlier memory.Suite) (survey.Source, memory.Suite, bool) {
 		records, runs := checklisttest.SuiteRuns(2, recordsOf(suite)...)
-		source := checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs)
+		source := checklisttest.Source(checklisttest.Repertoire(t, "lose-reply"), records, runs)
 		source.Reach = reachOf(t, alone)
 		now, isWhole := source.Reach.Complete(source.Survey, earlier)
 		return source, now, isWhole

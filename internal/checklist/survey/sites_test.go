@@ -49,7 +49,7 @@ func TestList_HasASiteForEachCallOfAnEffect(t *testing.T) {
 				c.want[i].InCall = max(1, c.want[i].InCall)
 			}
 		}
-		items, _ := survey.List(checklisttest.Source(checklisttest.Drawer(t, c.fault), records, runs))
+		items, _ := survey.List(checklisttest.Source(checklisttest.Repertoire(t, c.fault), records, runs))
 		at := slices.IndexFunc(items, func(i listed.Fault) bool { return i.Subject == charge })
 		if at < 0 || !slices.Equal(items[at].Sites, c.want) {
 			t.Errorf("%s: item %d of %#v", name, at, items)
@@ -58,7 +58,7 @@ func TestList_HasASiteForEachCallOfAnEffect(t *testing.T) {
 }
 
 func TestList_HasNoAttemptWithoutASuite(t *testing.T) {
-	if slices.ContainsFunc(shopList(checklisttest.Drawer(t)), listed.Fault.IsAttempt) {
+	if slices.ContainsFunc(shopList(checklisttest.Repertoire(t)), listed.Fault.IsAttempt) {
 		t.Error("an item has a site")
 	}
 }

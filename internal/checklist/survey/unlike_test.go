@@ -20,7 +20,7 @@ func TestList_PassesOverARejectedRequest(t *testing.T) {
 	pass := recordsOf("oo")
 	pass[1][0].Outcome = request.Error
 	records, runs := checklisttest.SuiteRuns(2, pass...)
-	i := lostCharge(t, checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs))
+	i := lostCharge(t, checklisttest.Source(checklisttest.Repertoire(t, "lose-reply"), records, runs))
 	if p := i.Pick(i.Sites[0], 1); p.Nth != 2 || i.Sites[0].Times != 1 {
 		t.Errorf("the first of %+v is %+v", i.Sites, p)
 	}
@@ -60,7 +60,7 @@ func TestList_TellsTheVariantsOfACallApart(t *testing.T) {
 				records[n].Words = []int{r.Words[0], 1000 + n}
 			}
 		}
-		i := lostCharge(t, checklisttest.Source(checklisttest.Drawer(t, "lose-reply"), records, runs))
+		i := lostCharge(t, checklisttest.Source(checklisttest.Repertoire(t, "lose-reply"), records, runs))
 		var got []int
 		for nth := range i.Sites[0].Times {
 			if p := i.Pick(i.Sites[0], nth+1); p.IsVariant {

@@ -22,7 +22,7 @@ func logged(write string) []request.Record {
 
 func wantLostReplies(t *testing.T, records []request.Record, runs []survey.Span, want ...string) (rare []string) {
 	t.Helper()
-	items, rare := survey.List(checklisttest.Source(checklisttest.Drawer(t), records, runs))
+	items, rare := survey.List(checklisttest.Source(checklisttest.Repertoire(t), records, runs))
 	var got []string
 	for _, i := range items {
 		if i.Kind != listed.LostReply || i.Aim.To != "db" {
@@ -76,7 +76,7 @@ func TestList_TriesAPollThatMayWriteOnce(t *testing.T) {
 
 func TestList_NamesARareEffectWithoutLostReplies(t *testing.T) {
 	records := checklisttest.Passes(1, statements("UPDATE a"))
-	_, rare := survey.List(checklisttest.Source(checklisttest.Drawer(t, "close"), records, nil))
+	_, rare := survey.List(checklisttest.Source(checklisttest.Repertoire(t, "close"), records, nil))
 	if !slices.Equal(rare, []string{"api → db: UPDATE a"}) {
 		t.Errorf("too rare: %q", rare)
 	}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/memory"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/launch"
@@ -37,14 +37,14 @@ func (f *Command) checkList(d repertoire.Repertoire, name string) error {
 }
 
 // earlierList returns the memory that --since names; nil if there is none, or the folder has a list that is continued.
-func (f *Command) earlierList(folder *huntfolder.Folder, say func(string)) *memory.Memory {
+func (f *Command) earlierList(folder *campaignfolder.Folder, say func(string)) *memory.Memory {
 	if f.Since == "" {
 		return nil
 	}
 	if begun, _ := folder.Checklist(); begun != nil { // the list reports that error
 		return nil
 	}
-	earlier, err := huntfolder.ReadMemory(f.Since, folder.Manifest.System)
+	earlier, err := campaignfolder.ReadMemory(f.Since, folder.Manifest.System)
 	if err != nil {
 		say(fmt.Sprintf("--since: %v; the list starts anew", err))
 	}

@@ -63,11 +63,11 @@ func (f *Command) options() (campaign.Options, error) {
 	if err != nil {
 		return o, err
 	}
-	if o.Drawer.Without, err = repertoire.Choose(f.kinds); err != nil {
+	if o.Repertoire.Without, err = repertoire.Choose(f.kinds); err != nil {
 		return o, shell.Usage("--faults: %w: choose from %s; or write a fault as a checklist prints it, such as reply-lost; "+
 			"write -KIND to exclude one, or +KIND to add one", err, choices)
 	}
-	o.Drawer.Asked = repertoire.Asked(f.kinds)
+	o.Repertoire.Asked = repertoire.Asked(f.kinds)
 	if o.Stop, err = f.readDeadline(); err != nil {
 		return o, err
 	}

@@ -13,7 +13,7 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/base/version"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/identity"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/cluster"
@@ -23,7 +23,7 @@ import (
 )
 
 // subject returns a manifest that says what is tested, and the names of the files in it that are code.
-func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []string, err error) {
+func (f *Command) subject(sys *system.System) (m campaignfolder.Manifest, code []string, err error) {
 	described, here := *sys, sys.Here(identity.Here)
 	described = *described.Portable()
 	described.Machines = false // shards may run where namespaces are forbidden
@@ -34,7 +34,7 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 		}
 		return text, fmt.Sprintf("%x", sha256.Sum256(slices.Concat(text, []byte(f.Workload)))), err
 	}
-	m.System, m.Files = sys.Name, huntfolder.Files{}
+	m.System, m.Files = sys.Name, campaignfolder.Files{}
 	if _, m.Digest, err = digest(); err != nil {
 		return m, nil, err
 	}
@@ -87,7 +87,7 @@ func (f *Command) subject(sys *system.System) (m huntfolder.Manifest, code []str
 	return m, code, err
 }
 
-// source returns [huntfolder.Manifest.Source]. Folders store it, so it must depend on nothing that the harness derives.
+// source returns [campaignfolder.Manifest.Source]. Folders store it, so it must depend on nothing that the harness derives.
 // It is "" if some of the user's files may be missing from it.
 func (f *Command) source(sys *system.System, name string) string {
 	files, isWhole := identity.OfDescription(slices.Concat(f.Flags.Args(), f.Files, f.EnvFiles)...)
@@ -98,18 +98,18 @@ func (f *Command) source(sys *system.System, name string) string {
 }
 
 // noteEnd records how the search has ended, and which programs have changed meanwhile.
-func (f *Command) noteEnd(folder *huntfolder.Folder, sys *system.System, end huntfolder.End) error {
+func (f *Command) noteEnd(folder *campaignfolder.Folder, sys *system.System, end campaignfolder.End) error {
 	now, code, err := f.subject(sys)
 	if err != nil {
 		return err
 	}
-	return errors.Join(folder.Update(func(m *huntfolder.Manifest) {
+	return errors.Join(folder.Update(func(m *campaignfolder.Manifest) {
 		for _, name := range m.Files.Differences(now.Files) {
 			if m.Files[name] != "" && slices.Contains(code, name) && !slices.Contains(m.Changed, name) {
 				m.Changed = append(m.Changed, name)
 			}
 		}
-	}), folder.SetSearch(huntfolder.Search{Planned: f.For.Seconds(), End: end}))
+	}), folder.SetSearch(campaignfolder.Search{Planned: f.For.Seconds(), End: end}))
 }
 
 // place chooses the seed and the folder, unless the flags give them.
@@ -119,7 +119,7 @@ func (f *Command) place(shard, shards int) {
 }
 
 // openFolder creates the folder of a hunt, or opens it if the same hunt is in it.
-func (f *Command) openFolder(d repertoire.Repertoire, name string) (*huntfolder.Folder, error) {
+func (f *Command) openFolder(d repertoire.Repertoire, name string) (*campaignfolder.Folder, error) {
 	m, _, err := f.subject(d.System)
 	if err != nil {
 		return nil, err
@@ -133,7 +133,7 @@ func (f *Command) openFolder(d repertoire.Repertoire, name string) (*huntfolder.
 	if m.Shard, m.Shards, err = f.share(); err != nil {
 		return nil, err
 	}
-	if old, err := huntfolder.Open(f.Dir); f.Dir != "" && !errors.Is(err, huntfolder.ErrNoHunt) {
+	if old, err := campaignfolder.Open(f.Dir); f.Dir != "" && !errors.Is(err, campaignfolder.ErrNoHunt) {
 		if err != nil {
 			return nil, shell.Usage("--dir: %w", err)
 		}
@@ -144,7 +144,7 @@ func (f *Command) openFolder(d repertoire.Repertoire, name string) (*huntfolder.
 			o.Digest = m.Digest
 		}
 		isMerged := o.Shard == 0
-		if isMerged && o.IsChecklist && m.Shards == 1 { // see huntfolder.Folder.Undivide
+		if isMerged && o.IsChecklist && m.Shards == 1 { // see campaignfolder.Folder.Undivide
 			o.Shard, o.Shards = 1, 1
 		}
 		difference := o.Difference(m)
@@ -154,7 +154,7 @@ func (f *Command) openFolder(d repertoire.Repertoire, name string) (*huntfolder.
 		if difference != "" {
 			return nil, shell.Usage("%s has another %s: %s: choose another --dir; that one was: %s", f.Dir, o.Noun(), difference, o.Again)
 		}
-		old.Manifest.Format, old.Manifest.Files, old.Manifest.Portable = huntfolder.Format, m.Files, m.Portable // format 1 has no files
+		old.Manifest.Format, old.Manifest.Files, old.Manifest.Portable = campaignfolder.Format, m.Files, m.Portable // format 1 has no files
 		old.Manifest.Source, old.Manifest.Harness = m.Source, m.Harness
 		return old, nil
 	}
@@ -164,7 +164,7 @@ func (f *Command) openFolder(d repertoire.Repertoire, name string) (*huntfolder.
 	f.place(m.Shard, m.Shards)
 	m.Seed, m.Again = f.Seed, f.again()
 	m.Faults, m.Unavailable = d.Faults()
-	folder, err := huntfolder.Create(f.Dir, m)
+	folder, err := campaignfolder.Create(f.Dir, m)
 	if err != nil {
 		return nil, shell.Usage("%w", err)
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/launch"
 	"whitewater/internal/system"
@@ -24,7 +24,7 @@ func writeFiles(t *testing.T, files map[string]string) {
 }
 
 // openIn opens the folder "list" as the command "checklist" does for the compose file in the working folder.
-func openIn(t *testing.T, suite string, derive func(*system.System)) (*huntfolder.Folder, error) {
+func openIn(t *testing.T, suite string, derive func(*system.System)) (*campaignfolder.Folder, error) {
 	t.Helper()
 	f := Checklist()
 	f.Flags = pflag.NewFlagSet("", pflag.PanicOnError)
@@ -66,7 +66,7 @@ func TestOpenFolder_KnowsAHuntByItsFilesAndFlags(t *testing.T) {
 			})
 			begun, err := openIn(t, "true", func(*system.System) {})
 			if err == nil && !c.isSameHarness {
-				err = begun.Update(func(m *huntfolder.Manifest) { m.Harness = "an earlier one" })
+				err = begun.Update(func(m *campaignfolder.Manifest) { m.Harness = "an earlier one" })
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -97,7 +97,7 @@ func TestOpenFolder_RefusesAChangedFileThatOnlyTheLoaderFinds(t *testing.T) {
 			writeFiles(t, map[string]string{c.changed: before})
 			begun, err := openIn(t, "true", func(*system.System) {})
 			if err == nil {
-				err = begun.Update(func(m *huntfolder.Manifest) { m.Harness = "an earlier one" })
+				err = begun.Update(func(m *campaignfolder.Manifest) { m.Harness = "an earlier one" })
 			}
 			if err != nil {
 				t.Fatal(err)

@@ -13,7 +13,7 @@ import (
 
 // huntInLab hunts in the Raft that --lab names.
 func (f *Command) huntInLab(ctx context.Context, o campaign.Options) (verdict check.Verdict, err error) {
-	o.Drawer.Unfair = unfairToLabs()
+	o.Repertoire.Unfair = unfairToLabs()
 	err = lab.WithBuilt(ctx, f.Lab, func(built *labnode.Lab) (err error) {
 		f.built = built
 		verdict, err = f.hunt(ctx, o, built.System, lab.Spelled(f.Lab))

@@ -9,8 +9,8 @@ import (
 
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/capacity"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/hunt"
 	"whitewater/internal/hunt/draw"
@@ -37,11 +37,11 @@ func (f *Command) readDeadline() (stop time.Time, err error) {
 }
 
 // inTime runs the hunt. If cancelled runs do not end before the deadline, it gives them up. They end with the harness.
-func (f *Command) inTime(ctx context.Context, c *campaign.Campaign, works []campaign.Work) (huntfolder.End, error) {
+func (f *Command) inTime(ctx context.Context, c *campaign.Campaign, works []campaign.Work) (campaignfolder.End, error) {
 	if c.Stop.IsZero() {
 		return c.Do(ctx, works...)
 	}
-	var end huntfolder.End
+	var end campaignfolder.End
 	done := make(chan error, 1)
 	go func() {
 		var err error
@@ -52,7 +52,7 @@ func (f *Command) inTime(ctx context.Context, c *campaign.Campaign, works []camp
 	case err := <-done:
 		return end, err
 	case <-time.After(time.Until(f.end) - f.end.Sub(c.Stop)*2/5):
-		return huntfolder.Unfinished, nil
+		return campaignfolder.Unfinished, nil
 	}
 }
 

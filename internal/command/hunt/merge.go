@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"whitewater/internal/base/shell"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
 	"whitewater/internal/runfolder"
@@ -32,7 +32,7 @@ func Merge(dirs []string, into string, out, warnings io.Writer) (check.Verdict, 
 }
 
 // mergeAndAdvise also prints the command that continues a merged checklist, if that has faults left.
-func mergeAndAdvise(out io.Writer, dir string, inputs []*huntfolder.Folder) (check.Verdict, error) {
+func mergeAndAdvise(out io.Writer, dir string, inputs []*campaignfolder.Folder) (check.Verdict, error) {
 	again := continuation(inputs, dir)
 	verdict, err := mergeHunts(out, dir, inputs, again)
 	if verdict == check.Unknown && again != "" && hasUntried(dir) {
@@ -44,7 +44,7 @@ func mergeAndAdvise(out io.Writer, dir string, inputs []*huntfolder.Folder) (che
 // hasUntried reports whether dir has a checklist with faults that are not yet tried. A merge also counts those that no shard has listed.
 // The merge itself reports a folder that cannot be read.
 func hasUntried(dir string) bool {
-	folder, err := huntfolder.Open(dir)
+	folder, err := campaignfolder.Open(dir)
 	if err != nil || !folder.Manifest.IsChecklist {
 		return false
 	}
@@ -56,7 +56,7 @@ func hasUntried(dir string) bool {
 var slurmFlags = regexp.MustCompile(` --on=slurm --jobs=\d+$`)
 
 // continuation turns the command of a checklist's shard or job into the one that continues the merge in dir. It returns "" for a hunt.
-func continuation(inputs []*huntfolder.Folder, dir string) string {
+func continuation(inputs []*campaignfolder.Folder, dir string) string {
 	m := inputs[0].Manifest
 	end := max(strings.LastIndex(m.Again, " --dir="), strings.LastIndex(m.Again, " '--dir=")) // see Command.again
 	if !m.IsChecklist || end < 0 {
@@ -68,11 +68,11 @@ func continuation(inputs []*huntfolder.Folder, dir string) string {
 
 // findHunts opens the hunts in and below some folders. A folder without one is only a warning while there are others, because a shard
 // can end before it has written anything.
-func findHunts(warnings io.Writer, dirs []string) (hunts []*huntfolder.Folder, err error) {
+func findHunts(warnings io.Writer, dirs []string) (hunts []*campaignfolder.Folder, err error) {
 	var empty []error
 	for _, dir := range dirs {
-		found, err := huntfolder.Find(dir)
-		if errors.Is(err, huntfolder.ErrNoHunt) {
+		found, err := campaignfolder.Find(dir)
+		if errors.Is(err, campaignfolder.ErrNoHunt) {
 			empty = append(empty, err)
 		} else if err != nil {
 			return nil, shell.Usage("%w", err)
@@ -89,9 +89,9 @@ func findHunts(warnings io.Writer, dirs []string) (hunts []*huntfolder.Folder, e
 }
 
 // mergeHunts merges folders into dir, and concludes the hunt.
-func mergeHunts(out io.Writer, dir string, inputs []*huntfolder.Folder, again string) (check.Verdict, error) {
-	merged, err := huntfolder.Merge(dir, inputs, again)
-	if errors.Is(err, huntfolder.ErrMerge) {
+func mergeHunts(out io.Writer, dir string, inputs []*campaignfolder.Folder, again string) (check.Verdict, error) {
+	merged, err := campaignfolder.Merge(dir, inputs, again)
+	if errors.Is(err, campaignfolder.ErrMerge) {
 		return "", shell.Usage("%w", err)
 	}
 	if err != nil {

@@ -3,7 +3,7 @@ package hunt
 import (
 	"testing"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 )
 
 func TestContinuation_OfAMergeHasNoShard(t *testing.T) {
@@ -13,8 +13,8 @@ func TestContinuation_OfAMergeHasNoShard(t *testing.T) {
 		"harness checklist a.yaml --on=slurm --jobs=3 --dir=big":                   "harness checklist a.yaml '--dir=all 3'",
 		"": "",
 	} {
-		shard := &huntfolder.Folder{Manifest: huntfolder.Manifest{IsChecklist: true, Shard: 2, Shards: 3, Again: again}}
-		if got := continuation([]*huntfolder.Folder{shard}, "all 3"); got != want {
+		shard := &campaignfolder.Folder{Manifest: campaignfolder.Manifest{IsChecklist: true, Shard: 2, Shards: 3, Again: again}}
+		if got := continuation([]*campaignfolder.Folder{shard}, "all 3"); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/launch"
 	"whitewater/internal/system"
 	"whitewater/internal/system/compose"
@@ -20,8 +20,8 @@ import (
 var released embed.FS
 
 // beganInRelease reports whether a hunt was begun with the same flags, and with a released version of the shipped system "name", or
-// with a release's translation of the same compose file. A hunt that has a [huntfolder.Manifest.Source] needs none of that.
-func (f *Command) beganInRelease(old huntfolder.Manifest, now *system.System, name string) bool {
+// with a release's translation of the same compose file. A hunt that has a [campaignfolder.Manifest.Source] needs none of that.
+func (f *Command) beganInRelease(old campaignfolder.Manifest, now *system.System, name string) bool {
 	isSubject := func(sys *system.System) bool {
 		then, _, err := f.subject(sys)
 		return err == nil && (then.Digest == old.Digest || then.Portable == old.Portable)

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"io"
 
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
@@ -13,7 +13,7 @@ import (
 
 // concludeHunt writes the page and the JUnit file of a hunt, prints its ending, and returns its verdict. In GitHub Actions,
 // it also reports the results to GitHub.
-func concludeHunt(out io.Writer, folder *huntfolder.Folder) (check.Verdict, error) {
+func concludeHunt(out io.Writer, folder *campaignfolder.Folder) (check.Verdict, error) {
 	hunt, err := campaignview.Read(folder)
 	if err != nil {
 		return "", err

@@ -10,7 +10,7 @@ import (
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
 	"whitewater/internal/campaign"
-	"whitewater/internal/campaign/huntfolder"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaignview"
 	"whitewater/internal/check"
@@ -59,18 +59,18 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 	if f.launcher, err = launch.New(f.Choices, sys, nil, f.Stdout); err != nil {
 		return "", err
 	}
-	o.Drawer = repertoire.Repertoire{
-		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Drawer.Without, Asked: o.Drawer.Asked,
-		Unfair:  o.Drawer.Unfair,
+	o.Repertoire = repertoire.Repertoire{
+		System: f.launcher.System, Workload: f.Workload, Templates: f.launcher.Templates, Without: o.Repertoire.Without, Asked: o.Repertoire.Asked,
+		Unfair:  o.Repertoire.Unfair,
 		NoDisks: doctor.ProbeDisk(), NoClocks: f.launcher.ClockError(), NoDrift: cluster.OwnClocksError(), NoSkips: cluster.SkipError(f.launcher.System),
 	}
-	if why := o.Drawer.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {
+	if why := o.Repertoire.NoSkips; why != nil && f.launcher.System.LongestTimeout > 0 {
 		fmt.Fprintf(f.Stdout, "no fault will last for longest_timeout, because time cannot be fast-forwarded: %v\n", why)
 	}
-	if err := cmp.Or(f.checkList(o.Drawer, name), f.checkFaults(o.Drawer)); err != nil {
+	if err := cmp.Or(f.checkList(o.Repertoire, name), f.checkFaults(o.Repertoire)); err != nil {
 		return "", err
 	}
-	if o.Folder, err = f.openFolder(o.Drawer, name); err != nil {
+	if o.Folder, err = f.openFolder(o.Repertoire, name); err != nil {
 		return "", err
 	}
 	unlock, err := o.Folder.Lock()
@@ -83,7 +83,7 @@ func (f *Command) hunt(ctx context.Context, o campaign.Options, sys *system.Syst
 			return "", shell.Usage("%w", err)
 		}
 	}
-	if err := errors.Join(o.Folder.SetSearch(huntfolder.Search{Planned: f.For.Seconds()}), o.Folder.SetKnown(f.Known)); err != nil {
+	if err := errors.Join(o.Folder.SetSearch(campaignfolder.Search{Planned: f.For.Seconds()}), o.Folder.SetKnown(f.Known)); err != nil {
 		return "", err
 	}
 	if err := o.Folder.SetAccepted(f.launcher.Accepted, f.KnownFindings != ""); err != nil {
@@ -161,13 +161,13 @@ func (f *Command) follow(ctx context.Context, name string, o campaign.Options) (
 		return "", shell.Usage("%w", err)
 	}
 	if _, refused := errors.AsType[*cluster.SettingsError](err); refused || errors.Is(err, campaign.ErrNoService) {
-		if o.Drawer.System.Traits().Generated {
+		if o.Repertoire.System.Traits().Generated {
 			return "", shell.Usage("%w: correct the program, or choose another --workload", err)
 		}
 		return "", shell.Usage("%w: correct the system file; %s validate %s tries it without its settings", err, shell.Program(), name)
 	}
-	ended := &huntfolder.Folder{Dir: o.Folder.Dir, Manifest: o.Folder.Manifest} // runs that were given up may still read the other
-	err = errors.Join(err, f.noteEnd(ended, o.Drawer.System, end))
+	ended := &campaignfolder.Folder{Dir: o.Folder.Dir, Manifest: o.Folder.Manifest} // runs that were given up may still read the other
+	err = errors.Join(err, f.noteEnd(ended, o.Repertoire.System, end))
 	verdict, concludeErr := concludeHunt(line, ended)
 	if err != nil || ctx.Err() != nil {
 		fmt.Fprintf(out, "interrupted; to continue: %s\n", f.again())

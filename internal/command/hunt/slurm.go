@@ -14,8 +14,8 @@ import (
 
 	"whitewater/internal/base/plural"
 	"whitewater/internal/base/shell"
+	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/capacity"
-	"whitewater/internal/campaign/huntfolder"
 	"whitewater/internal/campaign/slurm"
 	"whitewater/internal/check"
 	"whitewater/internal/launch"
@@ -31,7 +31,7 @@ func (f *Command) submit(ctx context.Context, stop time.Time) (check.Verdict, er
 		return "", err
 	}
 	if begun, _ := filepath.Glob(filepath.Join(f.Dir, "shard-*")); f.Dir != "" && f.Seed == 0 && len(begun) > 0 {
-		if old, err := huntfolder.Open(begun[0]); err == nil {
+		if old, err := campaignfolder.Open(begun[0]); err == nil {
 			f.Seed = old.Manifest.Seed
 		}
 	}
@@ -85,11 +85,11 @@ func (f *Command) runArray(ctx context.Context, array slurm.Array, words []strin
 	for _, trouble := range troubles {
 		fmt.Fprintf(out, "warning: %s\n", trouble)
 	}
-	shards, err := huntfolder.Find(dir)
+	shards, err := campaignfolder.Find(dir)
 	switch {
-	case errors.Is(err, huntfolder.ErrNoHunt) && ctx.Err() != nil:
+	case errors.Is(err, campaignfolder.ErrNoHunt) && ctx.Err() != nil:
 		return "", ErrNotBegun
-	case errors.Is(err, huntfolder.ErrNoHunt):
+	case errors.Is(err, campaignfolder.ErrNoHunt):
 		return "", shell.Usage("no task has written to %s: read the logs there; all machines need this folder, the harness and the system at the same paths", dir)
 	case err != nil:
 		return "", err
@@ -114,21 +114,21 @@ func (f *Command) runArray(ctx context.Context, array slurm.Array, words []strin
 
 // hasWorkLeft reports whether a folder is a checklist's shard that its task could continue. A task that gets Slurm's warning before its
 // time limit ends with a verdict, like any other.
-func hasWorkLeft(folder *huntfolder.Folder) bool {
+func hasWorkLeft(folder *campaignfolder.Folder) bool {
 	m := folder.Manifest
 	if !m.IsChecklist || m.Shard == 0 {
 		return false
 	}
 	list, err := folder.Checklist()
 	hasFaultsLeft := err == nil && list != nil && list.Unfinished() > 0
-	return hasFaultsLeft || m.Searches[m.Shard].End == huntfolder.Unfinished
+	return hasFaultsLeft || m.Searches[m.Shard].End == campaignfolder.Unfinished
 }
 
 // checkShards refuses a folder that the tasks could not continue, before they wait in the queue.
 func checkShards(array slurm.Array) error {
 	dir := array.Dir
-	earlier, err := huntfolder.Find(dir)
-	if err != nil && !errors.Is(err, huntfolder.ErrNoHunt) {
+	earlier, err := campaignfolder.Find(dir)
+	if err != nil && !errors.Is(err, campaignfolder.ErrNoHunt) {
 		return shell.Usage("%w", err)
 	}
 	for _, f := range earlier {

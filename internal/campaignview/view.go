@@ -27,7 +27,7 @@ type View struct {
 	histories listpage.Histories
 }
 
-// Read reads and judges a hunt.
+// Read reads and judges a campaign.
 func Read(folder *campaignfolder.Folder) (*View, error) {
 	summary, err := folder.Summary()
 	if err != nil {

@@ -98,7 +98,7 @@ func (s *search) draw(seed uint64) (*plan.Plan, error) {
 	return p, err
 }
 
-// drawer returns that of the next plan or round. The caller holds the lock.
+// drawer returns the drawer for the next plan or round. The caller holds the lock.
 func (s *search) drawer() draw.Drawer { return draw.Drawer{Repertoire: s.c.Repertoire} }
 
 // forPlans returns what the next plan or round may rely on. The caller holds the lock.

@@ -21,7 +21,7 @@ roles:
   db: {command: [db], ports: {sql: 5432}}
 `
 
-// Repertoire returns that of the services api, pay and db, with some values of --faults.
+// Repertoire returns the repertoire of the services api, pay and db, with some values of --faults.
 func Repertoire(t testing.TB, faults ...string) repertoire.Repertoire {
 	t.Helper()
 	sys, err := system.Parse("shop.yaml", []byte(shop))

@@ -27,7 +27,7 @@ func (l *List) Gaps() (all []runfolder.Gap) {
 	return all
 }
 
-// BlindCount is what the last line says of them.
+// BlindCount is what the last line says of the blind spots.
 func (l *List) BlindCount() string {
 	if n := len(l.BlindSpots()); n > 0 {
 		return ", " + brief.Count(n, "blind spot")

@@ -113,7 +113,7 @@ func (l *List) Share() string {
 	return fmt.Sprintf("%s of the checklist's %s tried", brief.Digits(l.Checklist.Tried()), brief.Count(l.Checklist.Size(), "fault"))
 }
 
-// Remarks says which of its faults were not tried in full.
+// Remarks says which faults of the list were not tried in full.
 func (l *List) Remarks() (notes []string) {
 	if l.Checklist == nil {
 		return nil

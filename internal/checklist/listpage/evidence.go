@@ -132,7 +132,7 @@ func (c listCell) share() string {
 	return fmt.Sprintf(" (%d of %d)", len(c.Attempts), len(c.Attempts)+lacking)
 }
 
-// notesOfLimits explains such a label, if there is one.
+// notesOfLimits explains a label that counts attempts, if there is one.
 func (l *List) notesOfLimits() (notes []string) {
 	if at := slices.IndexFunc(l.Checklist.Entries, func(e listed.Result) bool { return listCell{Result: e}.share() != "" }); at >= 0 {
 		label := listCell{Result: l.Checklist.Entries[at]}.Label()

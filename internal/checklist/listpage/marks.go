@@ -42,7 +42,7 @@ func (l look) earlier(at time.Time) look {
 	return look{Mark: "(" + l.Mark + ")", Word: l.Word + " earlier", Class: "none", at: at}
 }
 
-// lookAt returns that of a fault. One without a result of its own may have that of an earlier list.
+// lookAt returns the look of a fault. A fault without a result of its own may have the mark of an earlier list.
 func lookAt(e listed.Result) look {
 	standing, at := e.Earlier()
 	switch {

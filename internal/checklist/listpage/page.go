@@ -23,7 +23,7 @@ type Page struct {
 	Hidden           brief.List[*hiddenRow]
 }
 
-// OnPage returns nil if the hunt has no list. The gravest rows come first, and those that were not tried last.
+// OnPage returns the checklist for the page, or nil if there is none. The gravest rows come first, and those that were not tried last.
 func (l *List) OnPage() *Page {
 	if l.Checklist == nil {
 		return nil

@@ -356,7 +356,13 @@ func TestDriver_BlamesTheCulpritsAndNoOthers(t *testing.T) {
 			if !mayHave(e, traits[e.Name()]) {
 				rt.Fatalf("%s has %+v after %q", e.Name(), e, w.made)
 			}
+			for _, a := range e.Attempts {
+				if !mayHave(listed.Result{Fault: e.Fault, Standing: a.Standing, Cause: "any"}, traits[e.Name()]) {
+					rt.Fatalf("%s has %+v at one site, after %q", e.Name(), a, w.made)
+				}
+			}
 		}
+		w.wantJournal()
 		w.wantValidPlans()
 		if w.failedRounds > 0 {
 			rt.Fatalf("a failure has no fault after %q", w.made)
@@ -381,9 +387,11 @@ func TestDriver_EndsAndTicksNoWrongResultOfAnErraticSystem(t *testing.T) {
 		w.t = rt
 		w.pick = func(choices int) int { return rapid.IntRange(0, choices-1).Draw(rt, "next") }
 		timeFor, wasWrong := 60-rapid.IntRange(0, 59).Draw(rt, "less time"), map[string]bool{}
+		lastAtSite := map[string]trait{}
 		w.traitOf = func(one *try) trait {
 			is := traits.Draw(rt, fmt.Sprint(one.Step, one.Site, one.Nth))
 			wasWrong[one.Name()] = wasWrong[one.Name()] || is == wrong
+			lastAtSite[fmt.Sprint(one.Name(), one.Site, one.task.Nth)] = is
 			w.terms.IsLate = len(w.made) >= timeFor
 			return is
 		}
@@ -392,7 +400,14 @@ func TestDriver_EndsAndTicksNoWrongResultOfAnErraticSystem(t *testing.T) {
 			if isForgotten || (wasWrong[e.Name()] && e.Standing == listed.Survived) {
 				rt.Fatalf("%s has %+v", e.Name(), e)
 			}
+			for _, a := range e.Attempts {
+				last := lastAtSite[fmt.Sprint(e.Name(), a.Site, a.Nth)]
+				if a.Standing == listed.Survived && slices.Contains([]trait{wrong, odd, missed, undecided}, last) {
+					rt.Fatalf("%s has a tick at %+v, where it was last %s", e.Name(), a.Site, last)
+				}
+			}
 		}
+		w.wantJournal()
 	})
 }
 
@@ -489,5 +504,17 @@ func TestDriver_AnInterruptedSearchForAWarningLeavesNoTick(t *testing.T) {
 		if e.Standing == listed.Survived {
 			t.Errorf("%s has its tick", e.Name())
 		}
+	}
+}
+
+func TestDriver_TellsOfARoundThatIsThrownAway(t *testing.T) {
+	o := optionsOf(t)
+	o.Copies = 1
+	w := newWorld(t, o, lostReplies(5), nil)
+	for len(w.made) < 3 && w.step() {
+	}
+	w.interrupt()
+	if last := w.journal[len(w.journal)-1]; w.dropped != 3 || last.Outcome != "run-abandoned" || last.Run != 1 {
+		t.Errorf("%d faults were dropped, and the journal ends with %+v", w.dropped, last)
 	}
 }

@@ -48,6 +48,8 @@ type world struct {
 
 	runs, running []*run
 	made          []*try
+	journal       []listed.Decision
+	dropped       int // faults that were made in vain
 	tried         int
 	findings      int // with a fault
 	failedRounds  int // without one
@@ -80,7 +82,10 @@ func itemsOf(o Options, pass ...[]request.Record) []listed.Fault {
 }
 
 func newWorld(t testing.TB, o Options, items []listed.Fault, traits map[string]trait) *world {
-	w := &world{Driver: New(o, nil), t: t, pick: func(int) int { return 0 }}
+	w := &world{t: t, pick: func(int) int { return 0 }}
+	o.Decided = func(d listed.Decision) { w.journal = append(w.journal, d) }
+	o.Dropped = func(faults int, _, _ string) { w.dropped += faults }
+	w.Driver = New(o, nil)
 	w.traitOf = func(one *try) trait { return traits[one.Name()] }
 	w.Add(items...)
 	return w
@@ -119,6 +124,7 @@ func (w *world) start() {
 	w.must(err)
 	r := &run{world: w, copy: c, look: Look{HasAllChecks: true, Source: checklisttest.Source(w.o.Repertoire, nil, nil)}}
 	w.runs = append(w.runs, r)
+	c.Number = len(w.runs)
 	w.running = append(w.running, r)
 }
 
@@ -254,6 +260,24 @@ func (r *run) Discard() error {
 func (r *run) demandOpen() {
 	if r.isClosed {
 		r.t.Fatalf("a run is used after it was closed")
+	}
+}
+
+// wantJournal demands that the last decision about each task has its standing, and that each has a reason.
+func (w *world) wantJournal() {
+	for _, e := range w.entries {
+		for _, t := range e.tasks {
+			var last listed.Decision
+			for _, d := range w.journal {
+				if d.Fault == e.Name() && d.Site == t.Site && d.Nth == t.Nth {
+					last = d
+				}
+			}
+			isExplained := last.Outcome != "" && last.Reason != "" && (last.Run > 0) == (t.lastTry != nil)
+			if last.Standing != t.Standing || (t.Standing != listed.Untried && !isExplained) {
+				w.t.Fatalf("%s at %v is %q, but the journal ends with %+v", e.Name(), t.Site, t.Standing, last)
+			}
+		}
 	}
 }
 

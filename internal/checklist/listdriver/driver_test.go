@@ -518,3 +518,22 @@ func TestDriver_TellsOfARoundThatIsThrownAway(t *testing.T) {
 		t.Errorf("%d faults were dropped, and the journal ends with %+v", w.dropped, last)
 	}
 }
+
+func TestDriver_AWarnedSiteOfAFailedFaultGetsNoTick(t *testing.T) {
+	items := lostReplies(1)
+	for _, call := range []string{"POST /warns", "POST /fails"} {
+		items[0].Sites = append(items[0].Sites, listed.Site{Request: items[0].Aim.Name, Call: call, Times: 1})
+	}
+	o := optionsOf(t)
+	o.Copies = 1
+	w := newWorld(t, o, items, nil)
+	w.traitOf = func(one *try) trait { return map[string]trait{"POST /warns": odd}[one.Site.Call] }
+	for len(w.made) < 2 && w.step() {
+	}
+	w.decide(w.entries[0].tasks[2], confirmed(listed.Result{Standing: listed.Failed}))
+	w.decide(w.entries[0].tasks[0], survived())
+	w.update()
+	if got := w.finish().Entries()[0].Attempts[1]; got.Standing != listed.Warned {
+		t.Errorf("the site has %+v", got)
+	}
+}

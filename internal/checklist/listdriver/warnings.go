@@ -147,8 +147,12 @@ func (r *round) warn(one *try, o outcome) error {
 // keep settles a try, and keeps its run with a scenario that has only its fault. Each fault needs that only once.
 func (r *round) keep(one *try, o outcome) error {
 	t := one.task
+	if !t.entry.isOpen() { // another site has given the fault its result and its run
+		r.d.decide(t, o)
+		return nil
+	}
 	for _, other := range t.entry.tasks {
-		if !t.entry.isOpen() || (other.Standing == o.result.Standing && other.result.Folder != "") {
+		if other.Standing == o.result.Standing && other.result.Folder != "" {
 			o.result = other.result
 			r.d.decide(t, o)
 			return nil

@@ -266,7 +266,9 @@ func (c *Copy) afterChecks(look Look, terms Terms) (*plan.Plan, error) {
 		return nil, nil
 	}
 	r.concludeKnown()
-	r.survive()
+	if err := r.survive(); err != nil {
+		return nil, err
+	}
 	c.addFollowUps(look)
 	c.round = nil
 	c.rounds++

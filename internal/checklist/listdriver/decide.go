@@ -26,7 +26,7 @@ func (d *Driver) decide(t *task, o outcome) {
 	case waits:
 		t.phase = wrongButKnown
 	case settles:
-		t.result = o.result
+		t.result = *cmp.Or(o.kept, &o.result)
 		t.Standing = o.result.Standing
 		t.wrong = nil
 		if t.Standing != listed.Failed { // the result has its own sightings, or none are needed
@@ -48,7 +48,10 @@ func (t *task) afterTry(o outcome) outcome {
 	}
 	hadItsChances := result.Standing == listed.NotApplicable && tries >= t.chances()
 	if tries >= mostTries || hadItsChances {
-		return settled(o.name, result, fmt.Sprintf("%s; that was try %d, the last", o.reason, tries))
+		o.effect = settles
+		o.result = result
+		o.reason = fmt.Sprintf("%s; that was try %d, the last", o.reason, tries)
+		return o
 	}
 	o.reason = fmt.Sprintf("%s; that was try %d", o.reason, tries)
 	return o
@@ -77,11 +80,16 @@ func (d *Driver) decideAll(tries []*try, o outcome) {
 	}
 }
 
-// drop gives some tries an outcome that judges none of them, and tells the user if faults were made in vain.
+// drop gives some tries an outcome that judges none of them.
 func (d *Driver) drop(tries []*try, o outcome) {
+	d.tellOfDropped(tries, o)
+	d.decideAll(tries, o)
+}
+
+// tellOfDropped tells the user if faults were made in vain.
+func (d *Driver) tellOfDropped(tries []*try, o outcome) {
 	inVain := slices.DeleteFunc(tasksOf(tries), func(t *task) bool { return !t.isOpen() || !t.awaitsCheckpoint() })
 	if len(inVain) > 0 {
 		d.o.Dropped(len(inVain), o.reason, o.result.Text)
 	}
-	d.decideAll(tries, o)
 }

@@ -80,6 +80,10 @@ func TestDriver_JudgesOneFaultAmongOthers(t *testing.T) {
 				clear(traits)
 			}
 			w.finish().want(c.want, culprit)
+			needsRun := c.want == listed.Warned || c.want == listed.Unjudged
+			if kept := w.Entries()[5].Folder; needsRun && kept == "" {
+				t.Error("no run is kept for it")
+			}
 			if w.timesMade(culprit) != c.made || w.findings != c.findings || w.failedRounds > 0 {
 				t.Errorf("made %d times, with %d findings and %d failed rounds", w.timesMade(culprit), w.findings, w.failedRounds)
 			}

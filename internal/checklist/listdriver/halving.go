@@ -45,8 +45,7 @@ func (r *round) searchFailure() error {
 		return r.run.Discard()
 	}
 	if r.d.o.HalveFor == 0 && r.checks.Verdict == check.Fail {
-		r.d.decideAll(r.acted, noTimeToBisect(len(r.acted)))
-		return r.run.Record(r.checks, nil)
+		return errors.Join(r.keepAll(r.acted, noTimeToBisect(len(r.acted))), r.run.Record(r.checks, nil))
 	}
 	leading := append(r.d.news(symptoms), symptoms...)[0]
 	r.halve(&search{suspects: r.acted, symptoms: symptoms, text: leading.Summary})

@@ -26,8 +26,9 @@ type outcome struct {
 	effect effect
 	reason string // the rule, in words
 
-	result     listed.Result // its Text says what was seen, also if the task does not get it
-	needsSuite bool          // the next try runs all tests
+	result     listed.Result  // its Text says what was seen, also if the task does not get it
+	kept       *listed.Result // the result that the task gets in place of that, with the paths of a run; may be nil
+	needsSuite bool           // the next try runs all tests
 }
 
 func settled(name string, result listed.Result, reason string) outcome {

@@ -96,7 +96,11 @@ func shownAt(result runfolder.Result) int64 {
 
 // isClean reports whether the copy is undamaged, and nothing of its record needs to be kept.
 func (r *round) isClean() bool {
-	return r.hasPassedCleanly() && !slices.ContainsFunc(r.acted, (*try).isOdd)
+	needsRun := func(one *try) bool {
+		_, needs := one.task.resultWithRun(concludeTry(r.factsOf(one)))
+		return needs
+	}
+	return r.hasPassedCleanly() && !slices.ContainsFunc(r.acted, (*try).isOdd) && !slices.ContainsFunc(slices.Concat(r.acted, r.others), needsRun)
 }
 
 func (r *round) hasPassedCleanly() bool {
@@ -198,35 +202,39 @@ func checkpointOf(checks runfolder.Result) checkpoint {
 
 // concludeUnjudged takes a round that proves nothing, or that has gone wrong before its faults.
 func (r *round) concludeUnjudged(hasTrouble bool) error {
+	unjudged, missed := r.acted, r.others
 	if hasTrouble {
-		r.d.drop(slices.Concat(r.acted, r.others), roundWithoutVerdict(r.summary()))
-		return r.run.Record(r.checks, nil)
+		unjudged = slices.Concat(r.acted, r.others)
+		missed = nil
 	}
-	r.d.drop(r.acted, roundWithoutVerdict(r.summary()))
-	for _, one := range r.others {
-		r.decideTry(one, tryFacts{miss: r.missOf(one)})
+	o := roundWithoutVerdict(r.summary())
+	r.d.tellOfDropped(unjudged, o)
+	err := r.keepAll(unjudged, o)
+	for _, one := range missed {
+		err = errors.Join(err, r.decideTry(one, tryFacts{miss: r.missOf(one)}))
 	}
-	if len(r.acted) == 0 && len(r.others) > 0 {
-		return r.run.Discard()
+	if len(unjudged) == 0 && len(missed) > 0 {
+		return errors.Join(err, r.run.Discard())
 	}
-	return r.run.Record(r.checks, nil)
+	return errors.Join(err, r.run.Record(r.checks, nil))
 }
 
 // survive concludes the tries of a round that has passed.
-func (r *round) survive() {
+func (r *round) survive() (err error) {
 	for _, one := range slices.Concat(r.acted, r.others) {
-		r.decideTry(one, r.factsOf(one))
+		err = errors.Join(err, r.decideTry(one, r.factsOf(one)))
 	}
+	return err
 }
 
 // decideTry gives a try its outcome. A fault at connections that has missed aims at another request next time.
-func (r *round) decideTry(one *try, f tryFacts) {
+func (r *round) decideTry(one *try, f tryFacts) error {
 	o := concludeTry(f)
 	hasMissed := f.miss != nil && o.effect == retries
 	if hasMissed && !one.IsAttempt() && one.Subject == listed.OfConnections {
 		one.task.entry.Fault = survey.Retargeted(r.Source, one.Fault)
 	}
-	r.d.decide(one.task, o)
+	return r.keep(one, o)
 }
 
 func (r *round) factsOf(one *try) tryFacts {

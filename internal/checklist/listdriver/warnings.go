@@ -58,7 +58,7 @@ func (r *round) concludePassed() (err error) {
 	if len(late) > 0 {
 		r.acted = nil
 	}
-	r.survive()
+	err = errors.Join(err, r.survive())
 	r.checks.Warnings = slices.DeleteFunc(r.checks.Warnings, func(w runfolder.Warning) bool { return mayHaveFault(w) || r.repeatsWrongResult(w) })
 	switch {
 	case len(late) == 0:
@@ -142,26 +142,4 @@ func (r *round) warn(one *try, o outcome) error {
 		o.result.Origin = wrong.Origin
 	}
 	return r.keep(one, o)
-}
-
-// keep settles a try, and keeps its run with a scenario that has only its fault. Each fault needs that only once.
-func (r *round) keep(one *try, o outcome) error {
-	t := one.task
-	if !t.entry.isOpen() { // another site has given the fault its result and its run
-		r.d.decide(t, o)
-		return nil
-	}
-	for _, other := range t.entry.tasks {
-		if other.Standing == o.result.Standing && other.result.Folder != "" {
-			o.result = other.result
-			r.d.decide(t, o)
-			return nil
-		}
-	}
-	p, err := r.d.planOf([]*try{one}, r.timing)
-	if err == nil {
-		o.result, err = r.run.KeepFor(one.Fault, p, o.result)
-	}
-	r.d.decide(t, o)
-	return err
 }

@@ -3,6 +3,7 @@ package kv
 import (
 	"errors"
 	"net/http"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -77,6 +78,9 @@ func TestService_Codes(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			n := newNode(t, Options{MaxKeyBytes: 32, MaxValueBytes: 64})
 			want(t, n.do("PUT", "/v1/kv/here", "value"), 200, `"revision":1`)
+			for n.replica.Status().AppliedIndex < 1 { // the write is answered a moment before the replica counts it
+				runtime.Gosched()
+			}
 			resp := n.do(c.method, c.target, c.body, c.headers...)
 			want(t, resp, c.status, c.contains)
 			for _, name := range []string{"Raft-Index", "Raft-Term", "Raft-Leader"} {

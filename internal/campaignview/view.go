@@ -23,6 +23,7 @@ const maxScenarioBytes = 8 << 10
 type View struct {
 	campaignfolder.Summary
 	Manifest  campaignfolder.Manifest
+	AllRuns   int // with those that a checklist has discarded
 	dir       string
 	histories listpage.Histories
 }
@@ -37,7 +38,11 @@ func Read(folder *campaignfolder.Folder) (*View, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &View{Summary: summary, Manifest: folder.Manifest, dir: folder.Dir, histories: histories}, nil
+	allRuns, err := folder.CountAllRuns()
+	if err != nil {
+		return nil, err
+	}
+	return &View{Summary: summary, Manifest: folder.Manifest, AllRuns: allRuns, dir: folder.Dir, histories: histories}, nil
 }
 
 // PagePath returns where the page belongs.

@@ -98,7 +98,9 @@ func TestJournal_GoesOnAfterADiscardedRoundAndATornLine(t *testing.T) {
 		t.Fatal(err)
 	}
 	world{}.call(t, folder)
-	wantList(t, folder, check.Pass, listed.Untried)
+	if h := wantList(t, folder, check.Pass, listed.Untried); h.AllRuns != h.Runs+1 {
+		t.Errorf("the page counts %d runs, but %d are recorded and one was discarded", h.AllRuns, h.Runs)
+	}
 	all := decisionsIn(t, folder)
 	if len(all) <= len(before) || !slices.Equal(all[:len(before)], before) {
 		t.Fatalf("the journal had %+v, and now has %+v", before, all)

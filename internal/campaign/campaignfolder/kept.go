@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -68,6 +69,17 @@ func (f *Folder) ListedRuns() (numbers []int, err error) {
 		}
 	}
 	return numbers, errors.Join(decisionsErr, keptErr)
+}
+
+// CountAllRuns counts the recorded runs together with those of [Folder.ListedRuns].
+func (f *Folder) CountAllRuns() (int, error) {
+	numbers, listedErr := f.ListedRuns()
+	runs, err := f.Runs()
+	for _, r := range runs {
+		numbers = append(numbers, r.Number)
+	}
+	slices.Sort(numbers)
+	return len(slices.Compact(numbers)), errors.Join(listedErr, err)
 }
 
 // keptIn returns the names of the complete runs in a folder, which need not exist.

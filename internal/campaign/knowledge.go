@@ -11,6 +11,7 @@ import (
 	"whitewater/internal/base/phrase"
 	"whitewater/internal/campaign/campaignfolder"
 	"whitewater/internal/campaign/novelty"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
@@ -39,7 +40,7 @@ type Knowledge struct {
 	plans     int           // that were drawn, and further rounds
 	SuiteTime time.Duration // the longest of one pass without faults
 
-	effects  map[string]bool // see Known
+	effects  map[string]bool // see repertoire.Known
 	declared map[string]bool // the keys of properties
 }
 
@@ -185,8 +186,8 @@ func (k *Knowledge) tried(point string) {
 func (k *Knowledge) Timeouts() map[string]time.Duration { return k.requests.timeouts }
 
 // Known returns what the next plan may rely on.
-func (k *Knowledge) Known() Known {
-	return Known{
+func (k *Knowledge) Known() repertoire.Known {
+	return repertoire.Known{
 		Points: k.points, Lines: k.lines, Completed: k.completed, Effects: k.effects,
 		Functions: k.functions.candidates(), SurveyChance: k.functions.surveyChance(),
 		Number: k.plans + 1, Aims: k.requests.aims, Timeouts: k.requests.timeouts, SuiteTime: k.SuiteTime,

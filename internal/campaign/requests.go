@@ -16,7 +16,7 @@ const maxAims = 10_000
 type requests struct {
 	aims     []repertoire.Aim
 	index    map[request.Aim]int
-	timeouts map[string]time.Duration // see Known
+	timeouts map[string]time.Duration // see repertoire.Known
 }
 
 func newRequests() requests {

@@ -10,6 +10,7 @@ import (
 
 	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/findings"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check"
 	"whitewater/internal/checklist"
 	"whitewater/internal/hunt/draw"
@@ -102,7 +103,7 @@ func (s *search) draw(seed uint64) (*plan.Plan, error) {
 func (s *search) drawer() draw.Drawer { return draw.Drawer{Repertoire: s.c.Repertoire} }
 
 // forPlans returns what the next plan or round may rely on. The caller holds the lock.
-func (s *search) forPlans() campaign.Known {
+func (s *search) forPlans() repertoire.Known {
 	known := s.c.Knowledge.Known()
 	known.Aims = s.c.Findings.Unblamed(known.Aims)
 	known.InRounds = s.c.HasRounds

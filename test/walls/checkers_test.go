@@ -6,7 +6,7 @@ import "testing"
 // scenarios. Otherwise a change to one checker makes all their tests run again.
 func TestWalls_NoCheckers(t *testing.T) {
 	const (
-		folders    = "internal/workload internal/driver internal/system internal/runfolder internal/cluster internal/plan internal/campaign/draw"
+		folders    = "internal/workload internal/driver internal/system internal/runfolder internal/cluster internal/plan internal/hunt/draw internal/campaign/repertoire"
 		checks     = "whitewater/internal/check"
 		noCheckers = checks + "/checktest " + checks + "/ledger " + checks + "/metric " + checks + "/rate"
 	)

@@ -2,11 +2,12 @@ package survey_test
 
 import (
 	"fmt"
-	"pgregory.net/rapid"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
 
 	"whitewater/internal/campaign/listed"
 	"whitewater/internal/campaign/repertoire"

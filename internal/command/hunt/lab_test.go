@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/hunt/draw"
 	"whitewater/internal/launch"
@@ -24,7 +23,7 @@ func TestUnfairToLabs_LeavesTheFaultsOfTheCourse(t *testing.T) {
 		t.Errorf("the kinds are %q, want %q", kinds, want)
 	}
 	for seed := range uint64(60) {
-		p, err := draw.Drawer{Repertoire: d}.Plan(seed, campaign.Known{})
+		p, err := draw.Drawer{Repertoire: d}.Plan(seed, repertoire.Known{})
 		if err != nil {
 			t.Fatal(err)
 		}

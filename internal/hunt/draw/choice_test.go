@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/hunt/draw"
 )
@@ -17,7 +16,7 @@ func TestChoose_PlansHaveNoOtherKind(t *testing.T) {
 			without, _ := repertoire.Choose([]string{name})
 			d := draw.Drawer{Repertoire: repertoire.Repertoire{System: sys, Without: without}}
 			for seed := range fewSeeds(5) {
-				p, err := d.Plan(seed, []campaign.Known{{}, known()}[min((seed+1)%4, 1)])
+				p, err := d.Plan(seed, []repertoire.Known{{}, known()}[min((seed+1)%4, 1)])
 				if err != nil || slices.ContainsFunc(faultsOf(p), func(kind string) bool { return slices.Contains(without, kind) }) {
 					t.Fatalf("%s, seed %d: the plan has an excluded fault, or: %v", name, seed, err)
 				}

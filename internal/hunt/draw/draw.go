@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/stage"
@@ -23,7 +22,7 @@ type Drawer struct {
 }
 
 // Plan draws a plan.
-func (d Drawer) Plan(seed uint64, known campaign.Known) (*plan.Plan, error) {
+func (d Drawer) Plan(seed uint64, known repertoire.Known) (*plan.Plan, error) {
 	t := d.timeline(seed, known)
 	s := t.style
 	t.drawSteps()
@@ -32,7 +31,7 @@ func (d Drawer) Plan(seed uint64, known campaign.Known) (*plan.Plan, error) {
 }
 
 // timeline draws the style of a plan, and returns it without steps.
-func (d Drawer) timeline(seed uint64, known campaign.Known) *timeline {
+func (d Drawer) timeline(seed uint64, known repertoire.Known) *timeline {
 	d = d.scoped(source(seed, 60), known.Completed)
 	d.knowsFunctions = len(known.Functions) > 0
 	s := d.style(source(seed, 1))

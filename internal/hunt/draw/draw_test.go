@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"whitewater/examples"
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
@@ -34,8 +33,8 @@ func example(t *testing.T, file string) *system.System {
 	return sys
 }
 
-func known() campaign.Known {
-	k := campaign.Known{Lines: []string{"became leader"}, SurveyChance: 0.3, Functions: stage.Functions{}}
+func known() repertoire.Known {
+	k := repertoire.Known{Lines: []string{"became leader"}, SurveyChance: 0.3, Functions: stage.Functions{}}
 	for _, situation := range []string{"leader", "follower", "all", "in-election", "on-return"} {
 		k.Functions[situation] = []stage.Function{{Name: "wal.(*Log).Append", Promise: 1}}
 	}
@@ -77,7 +76,7 @@ func TestPlan_SuitsEveryShippedSystem(t *testing.T) {
 		d := draw.Drawer{Repertoire: repertoire.Repertoire{System: example(t, file)}}
 		kinds, _ := d.Faults()
 		for seed := uint64(100 * i); seed < uint64(100*i)+fewSeeds(10); seed++ {
-			p, err := d.Plan(seed, []campaign.Known{{}, known()}[min((seed+uint64(i))%5, 1)])
+			p, err := d.Plan(seed, []repertoire.Known{{}, known()}[min((seed+uint64(i))%5, 1)])
 			if (seed+uint64(i))%10 == 9 {
 				p, err = d.Fixed(seed)
 			}

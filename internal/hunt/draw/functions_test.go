@@ -3,7 +3,6 @@ package draw_test
 import (
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
@@ -13,7 +12,7 @@ import (
 
 // Nothing is known of the followers here, so some moves find no function.
 func TestPlan_SomeHoldAFunctionAcrossAnElection(t *testing.T) {
-	d, k, rounds := draw.Drawer{Repertoire: repertoire.Repertoire{System: example(t, "raftnode.yaml")}}, campaign.Known{Functions: stage.Functions{"leader": {{Name: "f", Promise: 1}}}}, 0
+	d, k, rounds := draw.Drawer{Repertoire: repertoire.Repertoire{System: example(t, "raftnode.yaml")}}, repertoire.Known{Functions: stage.Functions{"leader": {{Name: "f", Promise: 1}}}}, 0
 	seeds := checktest.Seeds(80)
 	for seed := range seeds {
 		p, err := d.Plan(seed, k)

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check/checktest"
 	"whitewater/internal/plan"
@@ -53,7 +52,7 @@ func TestPlans_SuitGeneratedServices(t *testing.T) {
 			d := Drawer{Repertoire: repertoire.Repertoire{System: sys}}
 			d.Without, _ = repertoire.Choose(faults)
 			seed := 100*n + uint64(i)
-			p, err := d.Plan(seed, campaign.Known{Number: min(i, 2)}) // it validates the plan; the number 2 has long faults
+			p, err := d.Plan(seed, repertoire.Known{Number: min(i, 2)}) // it validates the plan; the number 2 has long faults
 			if err != nil {
 				t.Fatalf("seed %d: %v\n%s", seed, err, text)
 			}

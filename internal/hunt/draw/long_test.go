@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/step"
@@ -35,7 +34,7 @@ func TestPlans_OutlastTheLongestTimeout(t *testing.T) {
 		}
 		var short, long bool
 		for seed := range seeds {
-			p, err := Drawer{Repertoire: repertoire.Repertoire{System: sys, NoSkips: c.why}}.Plan(uint64(seed), campaign.Known{Number: seed})
+			p, err := Drawer{Repertoire: repertoire.Repertoire{System: sys, NoSkips: c.why}}.Plan(uint64(seed), repertoire.Known{Number: seed})
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
 			}

@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/system"
 )
@@ -25,7 +24,7 @@ roles:
 	without, _ := repertoire.Choose([]string{"dns", "readdress"})
 	var all []byte
 	for seed := range uint64(30) {
-		p, err := Drawer{Repertoire: repertoire.Repertoire{System: sys, Without: without}}.Plan(seed, campaign.Known{})
+		p, err := Drawer{Repertoire: repertoire.Repertoire{System: sys, Without: without}}.Plan(seed, repertoire.Known{})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaign/repertoire/repertoiretest"
 	"whitewater/internal/hunt/draw"
@@ -21,7 +20,7 @@ func TestPlan_TriesEachRequestWithEachAction(t *testing.T) {
 	d := draw.Drawer{Repertoire: repertoiretest.WithFaults(t, "request", "kill", "pause", "forget")}
 	aims := repertoiretest.OrderAims(d.Repertoire)
 	for seed := range uint64(20) {
-		p, err := d.Plan(seed, campaign.Known{Aims: aims})
+		p, err := d.Plan(seed, repertoire.Known{Aims: aims})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
@@ -45,7 +44,7 @@ func TestChoose_AddsAndLeavesOutEachAction(t *testing.T) {
 		for _, sign := range []string{"", "-"} {
 			d := draw.Drawer{Repertoire: repertoiretest.WithFaults(t, sign+string(action))}
 			for seed := range uint64(4) {
-				p, err := d.Plan(seed, campaign.Known{Aims: learned, Number: int(seed) + 1})
+				p, err := d.Plan(seed, repertoire.Known{Aims: learned, Number: int(seed) + 1})
 				if err != nil {
 					t.Fatalf("%s%s, seed %d: %v", sign, action, seed, err)
 				}
@@ -77,7 +76,7 @@ func actionsOf(p *plan.Plan) (all []request.Action) {
 // stepsDrawn returns the steps of many plans, as lists of keys and of the actions at requests.
 func stepsDrawn(t *testing.T, d draw.Drawer, aims []repertoire.Aim) (all []string) {
 	for seed := range uint64(60) {
-		p, err := d.Plan(seed, campaign.Known{Aims: aims, Number: int(seed)})
+		p, err := d.Plan(seed, repertoire.Known{Aims: aims, Number: int(seed)})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

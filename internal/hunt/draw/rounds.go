@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/network/request"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
@@ -17,7 +17,7 @@ import (
 const namesPerRound = 100
 
 // Round returns a plan with one more round, or nil if it can have none. "seed" is that from which the plan was drawn.
-func (d Drawer) Round(p *plan.Plan, seed uint64, known campaign.Known) *plan.Plan {
+func (d Drawer) Round(p *plan.Plan, seed uint64, known repertoire.Known) *plan.Plan {
 	const attempts = 20
 	if plan.HasStep(p, isSkip) { // it has used the time-outs up, and may have to be repeated with exact skips
 		return nil

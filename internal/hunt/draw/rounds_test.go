@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/campaign/repertoire/repertoiretest"
 	"whitewater/internal/hunt/draw"
@@ -15,7 +14,7 @@ import (
 
 func TestRound_KeepsWhatTheRunHasBegunWith(t *testing.T) {
 	d := draw.Drawer{Repertoire: repertoire.Repertoire{System: repertoiretest.Orders(t)}}
-	known := campaign.Known{Aims: repertoiretest.OrderAims(d.Repertoire)[:20], InRounds: true}
+	known := repertoire.Known{Aims: repertoiretest.OrderAims(d.Repertoire)[:20], InRounds: true}
 	known.Aims[0].Planned = 1
 	seeds := uint64(30)
 	if testing.Short() {
@@ -44,7 +43,7 @@ func TestRound_KeepsWhatTheRunHasBegunWith(t *testing.T) {
 
 func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 	d := draw.Drawer{Repertoire: repertoire.Repertoire{System: repertoiretest.Orders(t)}}
-	calm, err := d.Plan(1, campaign.Known{Number: 1, InRounds: true})
+	calm, err := d.Plan(1, repertoire.Known{Number: 1, InRounds: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +56,7 @@ func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 	}
 	write := request.Aim{From: "worker", To: "db", Name: "INSERT INTO t", Then: request.Lose}
 	aims = append(aims, repertoire.Aim{Aim: write, Writes: true})
-	p := d.Round(calm, 1, campaign.Known{Number: 2, InRounds: true, Aims: aims})
+	p := d.Round(calm, 1, repertoire.Known{Number: 2, InRounds: true, Aims: aims})
 	strikes := plan.HasStep(p, func(st *plan.Step) bool {
 		list, is := st.Action.(*fault.Requests)
 		return is && slices.ContainsFunc(list.Each, func(r fault.Request) bool { return r.Aim() == write })
@@ -66,7 +65,7 @@ func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 		t.Errorf("%s", p.Source())
 	}
 	for number := 3; number < 6; number++ {
-		p = d.Round(p, 1, campaign.Known{Number: number, InRounds: true, SlowStart: true, Aims: aims})
+		p = d.Round(p, 1, repertoire.Known{Number: number, InRounds: true, SlowStart: true, Aims: aims})
 		if p == nil {
 			t.Fatalf("there is no round %d", number)
 		}
@@ -75,7 +74,7 @@ func TestRound_StrikesTheWritesThatTheRunHasJustShown(t *testing.T) {
 
 func TestRound_AfterASlowStartLosesTheRepliesToWritesFirst(t *testing.T) {
 	d := draw.Drawer{Repertoire: repertoire.Repertoire{System: repertoiretest.Orders(t)}}
-	calm, err := d.Plan(1, campaign.Known{Number: 1, InRounds: true})
+	calm, err := d.Plan(1, repertoire.Known{Number: 1, InRounds: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +82,7 @@ func TestRound_AfterASlowStartLosesTheRepliesToWritesFirst(t *testing.T) {
 	for _, then := range []request.Action{request.Lose, request.Refuse, request.LoseReply} {
 		aims = append(aims, repertoire.Aim{Aim: request.Aim{From: "worker", To: "db", Name: "INSERT INTO t", Then: then}, Writes: true})
 	}
-	p := d.Round(calm, 1, campaign.Known{Number: 2, InRounds: true, SlowStart: true, Aims: aims})
+	p := d.Round(calm, 1, repertoire.Known{Number: 2, InRounds: true, SlowStart: true, Aims: aims})
 	var lists [][]fault.Request
 	plan.Walk(p.Timeline, func(st *plan.Step) {
 		if list, is := st.Action.(*fault.Requests); is {

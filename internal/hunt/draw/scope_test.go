@@ -8,7 +8,6 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
@@ -59,7 +58,7 @@ func TestPlan_AimsAtVotersAndAtTheServicesBesideThem(t *testing.T) {
 func TestPlan_HasOnlyStepsThatServicesCanTake(t *testing.T) {
 	d := drawerOf(t, "command: [x], roles: {db: {ports: [client]}, api: {depends_on: {db: healthy}}, queue: {}, seeder: {may_end: true}}")
 	d.Without, _ = repertoire.Choose([]string{"kill", "failpoint"})
-	k := campaign.Known{Completed: []string{"seeder"}, Points: []stage.Point{{Point: runfolder.Point{Call: "sync", File: "wal"}, Services: []string{"db"}}}}
+	k := repertoire.Known{Completed: []string{"seeder"}, Points: []stage.Point{{Point: runfolder.Point{Call: "sync", File: "wal"}, Services: []string{"db"}}}}
 	for seed := range checktest.Seeds(60) {
 		p, err := d.Plan(seed, k)
 		if err != nil {

@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check/checktest"
 	"whitewater/internal/system"
@@ -25,7 +24,7 @@ roles:
 	}
 	var all []byte
 	for seed := range checktest.Seeds(60) {
-		p, err := Drawer{Repertoire: repertoire.Repertoire{System: sys}}.Plan(seed, campaign.Known{})
+		p, err := Drawer{Repertoire: repertoire.Repertoire{System: sys}}.Plan(seed, repertoire.Known{})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

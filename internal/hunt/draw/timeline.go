@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"whitewater/internal/base/yamlfile"
-	"whitewater/internal/campaign"
+	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/plan"
 	"whitewater/internal/plan/fault"
 	"whitewater/internal/plan/selector"
@@ -22,7 +22,7 @@ type timeline struct {
 	stage.Dice
 	drawer Drawer
 	style  style
-	known  campaign.Known
+	known  repertoire.Known
 	kind   stage.Dice // chooses between faults at requests and others
 	round  int        // 0 for the first steps of a plan
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"whitewater/internal/campaign"
 	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/check/checktest"
 	"whitewater/internal/hunt/draw"
@@ -66,7 +65,7 @@ func TestPlan_NeverRestsOnAFaultWithoutEffect(t *testing.T) {
 	d := draw.Drawer{Repertoire: repertoire.Repertoire{System: example(t, "redis.yaml")}}
 	d.Without, _ = repertoire.Choose([]string{"clock", "pause", "kill"})
 	for seed := range checktest.Seeds(30) {
-		p, err := d.Plan(seed, campaign.Known{Effects: map[string]bool{"pause": false}})
+		p, err := d.Plan(seed, repertoire.Known{Effects: map[string]bool{"pause": false}})
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

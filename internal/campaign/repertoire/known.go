@@ -1,13 +1,12 @@
-package campaign
+package repertoire
 
 import (
 	"time"
 
-	"whitewater/internal/campaign/repertoire"
 	"whitewater/internal/plan/stage"
 )
 
-// Known is what earlier runs have reached.
+// Known is what earlier runs have reached, and so what further plans can aim at.
 type Known struct {
 	Points []stage.Point
 	Lines  []string // regular expressions for lines that the nodes print now and then
@@ -19,7 +18,7 @@ type Known struct {
 	SurveyChance float64 // that a plan looks which functions run
 
 	Number   int // of the plan in its hunt, from 1
-	Aims     []repertoire.Aim
+	Aims     []Aim
 	Timeouts map[string]time.Duration // the longest time after which each service has given up a request
 
 	InRounds  bool          // further rounds may follow the plan

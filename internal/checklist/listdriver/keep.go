@@ -25,23 +25,32 @@ func (r *round) keepAll(tries []*try, o outcome) (err error) {
 }
 
 // resultWithRun returns the result that an outcome gives a task, and whether a reader will want the run behind it.
-// That is not so if another site has given the fault its result.
+// That is not so if another site gives the fault its result.
 func (t *task) resultWithRun(o outcome) (_ listed.Result, needsRun bool) {
 	if o.effect == retries {
 		o = t.afterTry(o)
 	}
 	raisesQuestion := o.result.Standing == listed.Warned || o.result.Standing == listed.Unjudged
-	return o.result, o.effect == settles && raisesQuestion && t.entry.isOpen()
+	mayBeShown := t.entry.isOpen() && !t.followsKeptLike(o.result)
+	return o.result, o.effect == settles && raisesQuestion && mayBeShown
 }
 
-// keptFor returns a result with the paths of its run. Each fault needs only one run for each kind of result.
-func (r *round) keptFor(one *try, result listed.Result) (*listed.Result, error) {
-	for _, other := range one.task.entry.tasks {
+// followsKeptLike reports whether an earlier site has the same kind of result, with a run. A fault shows only the first of each kind.
+func (t *task) followsKeptLike(result listed.Result) bool {
+	for _, other := range t.entry.tasks {
+		if other == t {
+			break
+		}
 		isAlike := other.Standing == result.Standing && other.result.InDoubt == result.InDoubt
 		if isAlike && other.result.Folder != "" {
-			return new(other.result), nil
+			return true
 		}
 	}
+	return false
+}
+
+// keptFor returns a result with the paths of its run. That run replaces the one of a later site with the same kind of result.
+func (r *round) keptFor(one *try, result listed.Result) (*listed.Result, error) {
 	p, err := r.d.planOf([]*try{one}, r.timing)
 	if err != nil {
 		return nil, err

@@ -133,6 +133,7 @@ func (r *round) confirm() error {
 	d, one := r.d, r.round[0]
 	t := one.task
 	if !t.isOpen() { // another attempt has settled its fault meanwhile
+		d.decide(t, settledElsewhere())
 		return r.run.Discard()
 	}
 	symptoms := r.run.Symptoms(r.Result)
@@ -215,7 +216,7 @@ func (d *Driver) leaveOutRepeats(suspects []*try, symptoms []trial.Symptom) (has
 	}
 	for _, one := range suspects {
 		if found := d.findingOf(tracedTo(one, news[0])); found != nil {
-			d.decide(one.task, leftOut(found.Name(), found.Cause))
+			d.decide(one.task, repeatsFinding(found.Name(), found.Cause))
 			has = true
 		}
 	}

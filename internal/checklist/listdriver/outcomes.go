@@ -161,6 +161,13 @@ func leftOut(finding, cause string) outcome {
 	return settled("left-out", result, "a finding leaves the same request in the same state, so this fault is not tried until that is fixed")
 }
 
+func repeatsFinding(finding, cause string) outcome {
+	o := leftOut(finding, cause)
+	o.name = "repeats-finding"
+	o.reason = "its round failed in the same way as a finding at the same place, so this fault is not tried alone until that is fixed"
+	return o
+}
+
 func settledElsewhere() outcome {
 	return released("settled-elsewhere", "", "another site has given this fault its result meanwhile")
 }
@@ -216,15 +223,19 @@ func noTimeToBisect(faults int) outcome {
 }
 
 func roundSpoilt(seen string) outcome {
-	return released("round-spoilt", seen, "the checkpoint did not pass cleanly, and another fault of the round already explains that")
+	return released("round-spoilt", seen, "the checkpoint did not pass cleanly, and another fault of the round may explain that")
 }
 
 func roundWithoutVerdict(summary string) outcome {
 	return retried("no-verdict", summary, "the checkpoint gave no verdict on the faults before it")
 }
 
+func troubleBeforeFaults(summary string) outcome {
+	return retried("trouble-before-faults", summary, "the run went wrong before any fault of the round had acted")
+}
+
 func afterTrouble() outcome {
-	return released("after-trouble", "", "the system had gone wrong before this fault acted")
+	return released("after-trouble", "", "the system went wrong while the fault had not yet acted")
 }
 
 func runAbandoned() outcome {

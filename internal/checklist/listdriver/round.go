@@ -157,7 +157,7 @@ func (r *round) conclude() error {
 		r.d.drop(slices.Concat(r.acted, r.others), roundSpoilt(r.summary()))
 		return r.run.Discard()
 	case roundIsBisected:
-		r.d.decideAll(r.others, afterTrouble())
+		r.d.drop(r.others, afterTrouble())
 		return r.searchFailure()
 	}
 	return r.concludeUnjudged(conclusion == roundHasTrouble)
@@ -208,6 +208,9 @@ func (r *round) concludeUnjudged(hasTrouble bool) error {
 		missed = nil
 	}
 	o := roundWithoutVerdict(r.summary())
+	if len(r.acted) == 0 && r.checks.Verdict == check.Fail {
+		o = troubleBeforeFaults(r.summary())
+	}
 	r.d.tellOfDropped(unjudged, o)
 	err := r.keepAll(unjudged, o)
 	for _, one := range missed {

@@ -41,7 +41,7 @@ func (r *round) soften() {
 	text := phrase.Cut(result.Findings[at].Summary, longestText-len(advice)) + advice
 	result.Warnings = slices.Insert(result.Warnings, 0, runfolder.Warning{Check: plan.FindRecovery, Text: text, Until: shownAt(*result)})
 	result.Verdict = check.Pass
-	r.d.decideAll(r.others, afterTrouble())
+	r.d.drop(r.others, afterTrouble())
 	r.others = nil
 }
 

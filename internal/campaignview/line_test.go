@@ -30,3 +30,15 @@ func TestLine_SaysWhatTheHuntDoes(t *testing.T) {
 		})
 	}
 }
+
+func TestLine_SaysWhyARoundIsDiscarded(t *testing.T) {
+	var out strings.Builder
+	line := NewLine(&out, terminal.Style{}, true)
+	line.Dropped(12, "the checkpoint gave no verdict", "api said:\x1b\nno log")
+	line.Dropped(1, "the run was stopped", "")
+	const want = "discarding a round of 12 faults, because the checkpoint gave no verdict: api said: no log\n" +
+		"discarding a round of 1 fault, because the run was stopped\n"
+	if out.String() != want {
+		t.Errorf("the lines are %q, want %q", out.String(), want)
+	}
+}

@@ -71,12 +71,14 @@ func (f *Folder) ListedRuns() (numbers []int, err error) {
 	return numbers, errors.Join(decisionsErr, keptErr)
 }
 
-// CountAllRuns counts the recorded runs together with those of [Folder.ListedRuns].
+// CountAllRuns counts the runs behind the verdict together with those of [Folder.ListedRuns].
 func (f *Folder) CountAllRuns() (int, error) {
 	numbers, listedErr := f.ListedRuns()
 	runs, err := f.Runs()
 	for _, r := range runs {
-		numbers = append(numbers, r.Number)
+		if f.Manifest.counts(r) {
+			numbers = append(numbers, r.Number)
+		}
 	}
 	slices.Sort(numbers)
 	return len(slices.Compact(numbers)), errors.Join(listedErr, err)

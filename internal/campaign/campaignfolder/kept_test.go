@@ -1,11 +1,13 @@
 package campaignfolder
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"whitewater/internal/campaign/listed"
+	"whitewater/internal/check"
 	"whitewater/internal/runfolder"
 )
 
@@ -32,5 +34,18 @@ func TestKeepFor_CopiesNoDataAndOverwritesNoOtherResult(t *testing.T) {
 	}
 	if _, err := os.Stat(run.Path(data)); err != nil {
 		t.Errorf("the run itself has lost its data: %v", err)
+	}
+}
+
+func TestCountAllRuns_AddsOnlyTheDiscardedRunsToThoseOfTheVerdict(t *testing.T) {
+	f := &Folder{Dir: t.TempDir(), Manifest: Manifest{Files: Files{"api": "digest"}}}
+	ofUnknownPrograms := Run{Number: 1, Verdict: check.Pass}
+	recorded := Run{Number: 2, Verdict: check.Pass, Identified: true}
+	err := errors.Join(f.Add(ofUnknownPrograms), f.Add(recorded), f.AddDecision(listed.Decision{Run: 2}), f.AddDecision(listed.Decision{Run: 3}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if count, err := f.CountAllRuns(); count != 2 || err != nil {
+		t.Errorf("%d runs are counted, want 2: %v", count, err)
 	}
 }

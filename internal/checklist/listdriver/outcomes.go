@@ -131,7 +131,7 @@ func noTimeToConfirm(t *task) outcome {
 // Outcomes of a suspect that has gone wrong again, alone on a new system.
 
 func confirmed(result listed.Result) outcome {
-	return settled("confirmed", result, "the failure recurred on a new system that had only this fault")
+	return settled("confirmed", result, "a new system that had only this fault failed too")
 }
 
 func confirmedByOther(result listed.Result) outcome {
@@ -153,7 +153,7 @@ func knownWithGap(result listed.Result, isFirstTry bool) outcome {
 
 func confirmedInDoubt(news trial.Symptom, all []trial.Symptom) outcome {
 	result := listed.Result{Standing: listed.Unjudged, Text: news.Summary, InDoubt: true, Sightings: trial.SightingsOf(all)}
-	return settled("in-doubt", result, "the failure recurred on a new system that had only this fault, but it has an excuse, so it is no finding")
+	return settled("in-doubt", result, "a new system that had only this fault failed too, but that failure has an excuse, so it is no finding")
 }
 
 func leftOut(finding, cause string) outcome {
@@ -214,7 +214,10 @@ func noTimeToBisectWarning(text string) outcome {
 // Outcomes of a whole round.
 
 func bisected(faults int, symptom string) outcome {
-	return released("bisected", symptom, fmt.Sprintf("the checkpoint of a round of %s went wrong, so they are replayed in halves", plural.Count(faults, "fault")))
+	if faults == 1 {
+		return released("bisected", symptom, "the checkpoint after this fault went wrong, so the fault is replayed alone on a new system")
+	}
+	return released("bisected", symptom, fmt.Sprintf("the checkpoint of a round of %d faults went wrong, so they are replayed in halves", faults))
 }
 
 func noTimeToBisect(faults int) outcome {

@@ -22,7 +22,7 @@ func flagGroupsOf(cmd *cobra.Command) []flagGroup {
 		{"The system", "arg program service longest-timeout machines disks"},
 		{"Runs and results", "out seed parallel tries control shrink-for strategy keep-data step-pause"},
 		{"Debugging", "hold dir publish free-ports"},
-		{"CI and many hosts", "known-findings known must-fail deadline since shard on jobs"},
+		{"CI and many hosts", "known-findings known must-fail deadline keep-runs since shard on jobs"},
 		{"Databases and built-in clients", "workload promises client"},
 		{"Maelstrom and MIT's lab", "maelstrom nodes durable lab"},
 		{"raftnode and the proxy", "tour nodes-bin token-file"},
